@@ -1,9 +1,6 @@
 // The linter's own recommendations, for the page and its test.
-import { createRequire } from "node:module";
-
-// The linter is run by npx, and its rules lie beside it.
-const beside = createRequire(process.argv[1]);
-const [js, globals] = [beside("@eslint/js"), beside("globals")];
+import js from "@eslint/js";
+import globals from "globals";
 
 export default [
   js.configs.recommended,

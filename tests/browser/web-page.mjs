@@ -43,6 +43,21 @@ export async function openPage() {
     /** @param {string} selector @param {string} value */
     set: (selector, value) => page.awaits(selector).then(() =>
       tab.value(`Object.assign(${find(selector)}, { value: ${JSON.stringify(value)} }).dispatchEvent(new Event("change"))`)),
+    /** Types into a field without leaving it. @param {string} selector @param {string} text */
+    async type(selector, text) {
+      await page.awaits(selector);
+      await tab.value(`${find(selector)}.focus()`);
+      await tab.ask("Input.insertText", { text });
+    },
+    /** Clicks with the mouse, which moves the focus first. @param {string} selector */
+    async press(selector) {
+      const at = await tab.value(`(element => {
+        element.scrollIntoView({ block: "center" });
+        const box = element.getBoundingClientRect();
+        return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+      })(${find(selector)})`);
+      for (const type of ["mousePressed", "mouseReleased"]) await tab.ask("Input.dispatchMouseEvent", { type, ...at, button: "left", clickCount: 1 });
+    },
     async begin(language = "en") {
       await tab.go(`${pathToFileURL(PAGE)}#${language}`);
       await page.idle();

@@ -3,6 +3,7 @@
 //   cargo build && crates/web/build && node tests/browser/web.mjs
 //
 // It needs Node.js 26, Chromium, zip and unzip, and no package. SAYLAU names the program, PAGE the page and CHROMIUM the browser.
+// PICTURES names a folder for screenshots in all three languages.
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { appendFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
@@ -57,10 +58,10 @@ function file(name, content) {
 const fixture = (path, name) => file(name, readFileSync(join(ROOT, "fixtures", path)));
 
 /** @param {string} button @param {string} ending */
-async function saved(button, ending) {
+async function saved(button, ending, click = page.click) {
   const downloadPath = mkdtempSync(join(work, "saved-"));
   await page.browser.send("Browser.setDownloadBehavior", { behavior: "allow", downloadPath });
-  await page.click(button);
+  await click(button);
   await page.idle();
   assert.equal(await page.has("#trouble *"), false);
   return join(downloadPath, await eventually(() => readdirSync(downloadPath).find(name => name.endsWith(ending)), "the download"));
@@ -132,14 +133,28 @@ async function filledTable(figures) {
   return book;
 }
 
+/** Saves screenshots if PICTURES is set. Changing the language closes an open form, so `prepare` opens it again. @param {string} name */
+async function pictures(name, prepare = async () => {}) {
+  for (const language of process.env.PICTURES ? ["kk", "ru", "en"] : []) {
+    await page.click(`#language-${language}`);
+    await page.awaits(`html[lang=${language}]`);
+    await prepare();
+    const height = await page.value("Math.min(document.body.scrollHeight, 2200)");
+    writeFileSync(join(process.env.PICTURES, `page-${name}-${language}.png`), await page.picture({ clip: { x: 0, y: 0, width: 1200, height, scale: 1 } }));
+  }
+}
+
 /** @param {number} count */
 function manyBallots(count) {
   const rows = Array.from({ length: count }, (_, at) => `${at + 1},${100 + Math.floor(at / 5000)},${at % 5 < 3 ? "Ash" : "Elm"}\n`);
   return file("many.csv", `ballot,station,choice\n${rows.join("")}`);
 }
 
-test("the page is under 8 MB, and its policy lets nothing out", async () => {
-  assert.ok(statSync(page.file).size < 8_000_000);
+test("the page has at most 5 MB", { skip: page.file.endsWith("-quick.html") && "a quick build is not optimised" }, () => {
+  assert.ok(statSync(page.file).size <= 5_000_000);
+});
+
+test("the page's policy lets nothing out", async () => {
   let reached = 0;
   const server = createServer((_, response) => response.end(`${reached += 1}`));
   await new Promise(listening => server.listen(0, "127.0.0.1", listening));
@@ -512,18 +527,205 @@ test("a file that is dropped during start-up finds the menus filled", async () =
   assert.ok(await page.has("#field-kind [value=president]") && await page.has("#role-0-1 [value=region]"));
 });
 
-test("leaving asks first, until the result is downloaded", async () => {
+test("leaving asks first, until the election folder is downloaded", async () => {
   await page.add(file("votes.csv", "candidate,votes\nAsh,210\nElm,130\n"));
   await page.fill(PRESIDENT);
+  assert.ok(await page.has("#unsaved[hidden]"));
+  await download("#save-result");
+  assert.match(await page.text("#unsaved:not([hidden])"), /folder is not saved/);
+  await pictures("unsaved");
   Object.assign(page.dialogs, { opened: [], accept: false });
   await page.click("#start-over");
   await page.ask("Runtime.evaluate", { expression: "location.reload()", userGesture: true });
   await eventually(() => page.dialogs.opened.length === 2, "both questions");
   page.dialogs.accept = true;
-  await download("#save-result");
+  const election = await download("#ready-save");
+  assert.match(election.archive, /-election\.zip$/);
+  assert.ok(await page.has("#unsaved[hidden]"));
   await page.begin();
+  await page.add(election.archive);
+  await page.click("#start-over");
   assert.deepEqual(page.dialogs.opened, ["confirm", "beforeunload"]);
 });
+
+for (const [shape, text, row, column] of [
+  ["columns", "station,ballots,invalid,Ash,Elm\n1,710,10,400,300\n2,295,5,4O,250\nTotal,1005,15,440,550\n", 2, 4],
+  ["rows", "station,candidate,votes\n1,Ash,400\n1,Elm,300\n2,Ash,4O\n2,Elm,250\n", 3, 3],
+  ["one station", "candidate,votes\nAsh,4O\nElm,550\n", 1, 2],
+]) {
+  test(`a cell that is not a number is corrected with a reason, in a table of ${shape}`, async () => {
+    await page.add(file("votes.csv", text));
+    await page.fill(PRESIDENT);
+    assert.equal(await page.has("#save-result"), false);
+    if (shape === "columns") await pictures("unreadable", () => page.click(cell(0, row, column)));
+    await page.click(cell(0, row, column));
+    assert.equal(await page.value("document.querySelector('#correction-figure').value"), "Ash");
+    await correct(".meant", 40);
+    const { record, outcomes, election, written } = await sameAsTheCommand();
+    assert.deepEqual([await votes(), outcomes[0].elected], [[shape === "one station" ? "Ash 40" : "Ash 440", "Elm 550"], ["Elm"]]);
+    assert.deepEqual([await page.text("td del"), await page.text("td ins")], ["4O", "40"]);
+    const [{ correction }] = record.corrections.made;
+    assert.deepEqual([correction.unreadable, correction.new, correction.reason], ["4O", 40, 'Mistyped, see "protocol 2"']);
+    assert.match(readFileSync(join(written, "report.html"), "utf8"), />4O</);
+    assert.equal(readFileSync(join(election.folder, "votes.csv"), "utf8"), text);
+    await clickOn("#corrections button");
+    assert.equal(await page.has("#save-result"), false);
+  });
+}
+
+test("there is no result until every cell that is not a number is corrected", async () => {
+  await page.add(file("votes.csv", "station,invalid,Ash,Elm\n1,10,400,300\n2,S,4O,4O\n3,7,35,20\n"));
+  await page.fill(PRESIDENT);
+  for (const [column, figure] of [[4, 46], [2, 5], [3, 40]]) {
+    assert.equal(await page.has("#save-result"), false);
+    await page.click(cell(0, 2, column));
+    await correct(".meant", figure);
+  }
+  await sameAsTheCommand();
+  assert.deepEqual([await votes(), await page.text(".paper tfoot .votes")], [["Ash 475", "Elm 366"], "22"]);
+});
+
+test("undoing one correction of a station leaves the others", async () => {
+  await page.add(file("votes.csv", "station,Ash,Elm\n1,400,300\n2,40,25\n"));
+  await page.fill(PRESIDENT);
+  await page.click(cell(0, 2, 2));
+  await page.set("[data-figure=Elm]", "250");
+  await correct(".meant", 41);
+  await page.click(cell(0, 2, 2));
+  await correct(".meant", 42);
+  assert.deepEqual(await votes(), ["Ash 442", "Elm 550"]);
+  await clickOn("#corrections button");
+  const { record } = await sameAsTheCommand();
+  assert.deepEqual(record.corrections.made.map(({ correction }) => [correction.old, correction.new]), [[25, 250], [40, 42]]);
+  await clickOn("#corrections button");
+  assert.deepEqual(await votes(), ["Ash 442", "Elm 325"]);
+});
+
+test("a correction that does not match a replaced file can be dropped", async () => {
+  await page.add(file("votes.csv", "station,Ash,Elm\n1,400,300\n2,40,25\n"));
+  await page.fill(PRESIDENT);
+  await page.click(cell(0, 2, 2));
+  await page.set("[data-figure=Elm]", "250");
+  await correct(".meant", 41);
+  await page.add(file("new/votes.csv", "station,Ash,Elm\n1,400,300\n2,40,251\n"));
+  assert.match(await page.text("#misfit p"), /Station 2 · Elm: 25 → 250/);
+  assert.doesNotMatch(await cards(), /corrections\.csv/);
+  await pictures("misfit");
+  await clickOn("#drop-correction");
+  assert.deepEqual(await votes(), ["Ash 441", "Elm 551"]);
+  assert.ok(await page.has("#save-result"));
+});
+
+// By the largest remainders, North's 9 seats go 6 : 3 and South's 2 go 0 : 2. All 11 at once would go 3 : 8.
+const DISTRICTS = "District,Seats,Party,Votes\nNorth,9,Ash,600\nNorth,9,Elm,310\nSouth,2,Ash,110\nSouth,2,Elm,1500\n";
+for (const [when, fields, isAsked] of [
+  ["at once", { kind: "custom", rule: "party-list" }, false],
+  ["after one number was entered", { kind: "custom", rule: "plurality", seats: "11" }, true],
+  ["for a maslikhat", { kind: "maslikhat" }, true],
+]) {
+  test(`a column of seats gives each district its own, ${when}`, async () => {
+    await page.add(file("lists.csv", DISTRICTS));
+    await page.fill({ ...fields, date: "2023-03-19" });
+    if (fields.seats) await page.fill({ rule: "party-list" });
+    if (isAsked) {
+      assert.match(await page.text("#ask-seats p"), /“Seats”.*“District”/);
+      assert.deepEqual([await page.has("#save-result"), await page.has(".message")], [false, false]);
+      if (fields.seats) await pictures("seats");
+      await clickOn("#own-seats");
+    }
+    const { outcomes } = await sameAsTheCommand();
+    assert.deepEqual(outcomes.map(({ seats }) => seats.map(list => `${list.option} ${list.seats}`).toSorted()), [["Ash 6", "Elm 3"], ["Ash 0", "Elm 2"]]);
+    assert.equal(await page.has("#field-seats"), false);
+  });
+}
+
+test("a file beside or inside an election folder is asked about before it is counted", async () => {
+  file("first.csv", "station,Ash,Elm,Fir\n1,400,310,120\n");
+  run("saylau certify first.csv --kind president --date 1999-01-10 --out first");
+  const [folder, runoff] = [join(work, "first-election"), "station,Ash,Elm\n1,350,470\n"];
+  cpSync(folder, join(work, "with-runoff"), { recursive: true });
+  file("with-runoff/second.csv", runoff);
+  for (const dropped of [[folder, file("second.csv", runoff)], [join(work, "with-runoff")]]) {
+    await page.begin();
+    await page.add(...dropped);
+    assert.match(await page.text("#ask-runoff p"), /second\.csv.*Is this the runoff\?/);
+    assert.equal(await page.has("#save-result"), false);
+    await pictures("runoff");
+    await clickOn("#is-runoff");
+    await page.fill({ "second-date": "1999-01-24" });
+    assert.deepEqual(await votes(), ["Ash 400", "Elm 310", "Fir 120", "Ash 350", "Elm 470"]);
+    const [result, election] = [await download("#save-result"), await download("#save-election")];
+    run(`saylau verify ${result.folder} --inputs ${election.folder}`);
+  }
+
+  file("first-election/late.csv", "station,Ash,Elm,Fir\n2,90,20,10\n");
+  await page.begin();
+  await page.add(folder);
+  await clickOn("#is-same-round");
+  assert.deepEqual(await votes(), ["Ash 490", "Elm 330", "Fir 130"]);
+  const [result, election] = [await download("#save-result"), await download("#save-election")];
+  run(`saylau verify ${result.folder} --inputs ${election.folder}`);
+});
+
+test("a new protocol for a station of a stored election is recorded as a correction", async () => {
+  file("first.csv", "station,Ash,Elm\n1,400,310\n2,50,20\n");
+  run("saylau certify first.csv --kind president --date 1999-01-10 --out first");
+  await page.add(join(work, "first-election"), file("again.csv", "station,Ash,Elm\n2,55,20\n"));
+  await clickOn("#is-same-round");
+  for (const [at, value] of ["Recount", "The commission", "1999-01-12"].entries()) await page.set(`form:has([data-options^="--replace"]) label:nth-of-type(${at + 1}) input`, value);
+  await answer("--replace");
+  assert.deepEqual(await votes(), ["Ash 455", "Elm 330"]);
+});
+
+test("a click on Download right after typing a title downloads the result with that title", async () => {
+  await page.add(file("votes.csv", "candidate,votes\nAsh,210\nElm,130\n"));
+  await page.fill(PRESIDENT);
+  await page.type("#field-title", "Trial run");
+  const archive = await saved("#save-result", ".zip", page.press);
+  assert.equal(JSON.parse(execFileSync("unzip", ["-p", archive, "*/record.json"], { encoding: "utf8" })).election.title.en, "Trial run");
+});
+
+test("a dropped file replaces an example, with its kind and its day", async () => {
+  await page.click("#example-president");
+  await page.awaits("#save-result");
+  await page.add(file("votes.csv", "candidate,votes\nAsh,210\nElm,130\n"));
+  assert.deepEqual(await page.value("[...document.querySelectorAll('#files .items b')].map(name => name.textContent)"), ["votes.csv"]);
+  assert.deepEqual(await votes(), ["Ash 210", "Elm 130"]);
+  assert.deepEqual(await page.value("['kind', 'date'].map(name => document.querySelector(`#field-${name}`).value)"), ["", ""]);
+  assert.match(await page.text("#files > div > .notice"), /example was removed/);
+});
+
+test("the required fields of a rule of one's own are marked", async () => {
+  await page.add(file("votes.csv", "candidate,votes\nAsh,210\nElm,130\n"));
+  for (const [rule, fields] of Object.entries({ majority: [], plurality: ["Seats"], "party-list": ["Seats"], stv: ["Seats", "Method"] })) {
+    await page.fill({ kind: "custom", rule });
+    assert.deepEqual(await page.value("[...document.querySelectorAll('.fields [required]')].map(one => one.labels[0].firstChild.textContent)"),
+      ["Election", "Day of voting", "Rule", ...fields].map(label => `${label} (required)`));
+  }
+  await pictures("required");
+});
+
+for (const language of ["kk", "ru", "en"]) {
+  test(`no message of the program shows an option on the page in ${language}`, async () => {
+    const folder = join(ROOT, "crates/i18n", language);
+    const messages = readdirSync(folder, { recursive: true }).filter(name => name.endsWith(".ftl")).flatMap(name => readFileSync(join(folder, name), "utf8").split(/^[\w-]+ =|^#.*/m))
+      .filter(message => /--[a-z]/.test(message)).map(message => message.replace(/\{[^{}]*\}/g, "7").trim());
+    assert.ok(messages.length > 100);
+    await page.begin(language);
+    // The worker's reply is replaced by a finding for each message, as its text and as its advice.
+    await page.value(`Worker.prototype.postMessage = function () {
+      const worded = text => ({ ${language}: text, en: text });
+      const first = ${JSON.stringify(messages)}.map(text => ({ code: "any", text: worded(text), help: worded(text), blocking: true }));
+      const error = { text: worded(""), further: worded(""), questions: [], undecided: true, warnings: { count: first.length, first } };
+      this.onmessage({ data: { reply: { error, made: [], opened: [] } } });
+    }`);
+    await page.add(file("votes.csv", "candidate,votes\nAsh,210\nElm,130\n"));
+    const shown = await page.value("[...document.querySelectorAll('[data-code=any]')].map(card => card.innerText)");
+    assert.equal(shown.length, messages.length);
+    assert.deepEqual(shown.filter(text => !text.trim() || /--[a-z]/.test(text)), []);
+    await page.begin();
+  });
+}
 
 test("a tie waits for the lot, which does not hold for other files", async () => {
   const tie = file("tie.csv", "candidate,votes\nAsh,40\nElm,30\nFir,30\n");

@@ -5,10 +5,10 @@ import { labelOf, words } from "./words.js";
 
 /** What stands in quotation marks is from the files, and stays as it is. */
 const QUOTED = /“[^”\n]*”|«[^»\n]*»/g;
-const OPTION = /“[^”\n]*”|«[^»\n]*»|`?(?<![\p{L}\p{N}-])--([a-z]+(?:-[a-z]+)*)(?: ((?:'[^']*'|"[^"]*"|\\.|[\p{L}\p{N}=_…-]|[.,](?=[\p{L}\p{N}…]))+))?`?/gu;
+const OPTION = /“[^”\n]*”|«[^»\n]*»|`?(?<![\p{L}\p{N}-])--([a-z]+(?:-[a-z]+)*)(?: (?!--)((?:'[^']*'|"[^"]*"|\\.|[\p{L}\p{N}=_…-]|[.,](?=[\p{L}\p{N}…]))+))?`?/gu;
 
 /** Marks advice that only somebody with a terminal or a text editor can follow. */
-const FOR_THE_TERMINAL = /saylau [a-z]|election\.toml|docs\/|\[source|\b[a-z_]+ = |--(?:message-format|steps|json|out)\b/;
+const FOR_THE_TERMINAL = /saylau [a-z]|election\.toml|docs\/|\[source|\b[a-z_]+ = /;
 
 const OWN_NUMBERS = "station=part,station";
 
@@ -24,14 +24,17 @@ const isPlaceholder = value => /^[A-Z=…-]*$/.test(value);
 /** The label of the control that stands for an option, without a remark such as "(optional)". @param {string} name */
 function controlName(name) {
   const w = words();
-  return labelOf({ ...w.uses, ...w.fields, ...w.options, expect: w.controlsTitle, provisional: w.provisional }, name).replace(/ \(.*/, "");
+  return labelOf({ ...w.uses, ...w.fields, ...w.options, expect: w.controlsTitle, inputs: w.anElection, provisional: w.provisional }, name).replace(/ \(.*/, "");
 }
 
 /** @param {string} name @returns {Record<string, string>} */
 export function valuesOf(name) {
   const w = words();
   /** @type {Record<string, Record<string, string>>} */
-  const all = { kind: w.kinds, rule: w.rules, method: w.methods, ...w.values };
+  const all = {
+    kind: w.kinds, rule: w.rules, method: w.methods, missing: w.missingValues, "threshold-in": w.thresholdInValues, keep: w.keepValues, base: w.baseValues,
+    "amends-constitution": w.amendsConstitutionValues, round: { 2: w.loneRunoff },
+  };
   return all[name] ?? {};
 }
 
@@ -48,27 +51,33 @@ export function meaningOf([name, value]) {
   if (value === OWN_NUMBERS) return w.ownNumbers;
   if (left && name === "column") {
     if (/^(N|N-N|…)?$/.test(right)) return `${w.options.column}: ${labelOf(w.roles, left)}`;
-    return left === "none" ? w.ignoresColumn(headerOf(right)) : w.givesRole(headerOf(right), labelOf(w.roles, left));
+    return left === "none" ? w.ignoresColumn({ column: headerOf(right) }) : w.givesRole({ column: headerOf(right), role: labelOf(w.roles, left) });
   }
-  if (left && name === "skip") return w.skips(headerOf(left), right);
-  if (left && name === "only") return w.keeps(headerOf(left), right);
+  if (left && name === "skip") return w.skips({ column: headerOf(left), value: right });
+  if (left && name === "only") return w.keeps({ column: headerOf(left), value: right });
   if (name === "expect" && CONTROL_FIGURES.includes(left)) return `${labelOf(w.controls, left)}: ${right}`;
   if (name === "same" && left) return `${left} → ${right === "NAME" ? "…" : right}`;
   if (name === "candidates") return w.paperConfirmed;
   return `${controlName(name)}: ${labelOf(valuesOf(name), value)}`;
 }
 
-/** @param {string} text */
-const withControls = text => text.replace(OPTION, (all, /** @type {string | undefined} */ name, word = "") => {
-  if (!name || controlName(name) === name) return all;
+/** Replaces each option by the label of its control. @param {string} text */
+export const withControls = text => text.replace(OPTION, (all, /** @type {string | undefined} */ name, word = "") => {
+  if (!name) return all;
   const isValue = isPlaceholder(word) || /^['"]|[=\d]/.test(word) || all.endsWith("`") || Object.hasOwn(valuesOf(name), word);
-  return words().quoted(meaningOf([name, isValue && !isPlaceholder(word) ? unquoted(word) : ""])) + (isValue ? "" : ` ${word}`);
+  return words().quoted({ name: meaningOf([name, isValue && !isPlaceholder(word) ? unquoted(word) : ""]) }) + (isValue ? "" : ` ${word}`);
 });
+
+/** @param {string} text @returns {string[]} */
+const clausesOf = text => text.match(/(?:“[^”]*”|«[^»]*»|.)+?(?=; |, (?:or|или|либо) |$)/gmu) ?? [];
+
+/** Whether a clause needs a terminal, an editor, or an option that the page has no control for. @param {string} clause */
+const isForTheTerminal = clause => FOR_THE_TERMINAL.test(clause.replace(QUOTED, "")) || [...clause.matchAll(OPTION)].some(([, name]) => name && controlName(name) === name);
 
 /** A sentence up to its first clause that is for the terminal. @param {string} text */
 function followable(text) {
-  const clauses = text.match(/(?:“[^”]*”|«[^»]*»|.)+?(?=; |, (?:or|или|либо) |$)/gu) ?? [];
-  const cut = clauses.findIndex(clause => FOR_THE_TERMINAL.test(clause.replace(QUOTED, "")));
+  const clauses = clausesOf(text);
+  const cut = clauses.findIndex(isForTheTerminal);
   return cut < 0 ? text : cut === 0 ? "" : `${clauses.slice(0, cut).join("")}. `;
 }
 
@@ -80,8 +89,8 @@ export function onThePage(text) {
   }).filter(Boolean).join("\n");
 }
 
-/** The same of a message, which must not vanish. @param {string} text */
-export const told = text => sentence(onThePage(text) || withControls(text));
+/** The same of a message, which must not vanish: at least its first clause stays. @param {string} text */
+export const told = text => sentence(onThePage(text) || withControls(clausesOf(text)[0] ?? ""));
 
 /** The answers to a finding. @param {Finding} finding @returns {Choice[]} */
 export function offeredBy({ code, values }) {

@@ -32,15 +32,16 @@ const stationsIn = text => entriesIn(text, /[\n,;]/).flatMap(entry => {
 /** @param {HTMLElement} notice */
 async function saveBlank(notice) {
   const [w, header, hasStations] = [words(), areaHeader(), blank.kind !== "senate"];
-  const { station, accounts, answers, against } = w.headers;
+  const { station, on_list, in_boxes, invalid, yes, no, against } = w.headers;
+  const accounts = [on_list, in_boxes, invalid];
   const areas = areasShown().map(area => ({
     name: area.name.trim(),
-    names: blank.kind === "referendum" ? answers : entriesIn(area.candidates, /\n/),
+    names: blank.kind === "referendum" ? [yes, no] : entriesIn(area.candidates, /\n/),
     stations: hasStations ? stationsIn(area.stations) : [""],
   }));
   const lists = [areas.map(({ name }) => name), ...areas.flatMap(({ names, stations }) => [names, stations])];
   const twice = lists.flatMap(list => list.toSorted().filter((one, at, sorted) => sorted[at + 1] === one));
-  notice.textContent = twice.length > 0 ? w.listedTwice(twice[0]) : "";
+  notice.textContent = twice.length > 0 ? w.listedTwice({ name: twice[0] }) : "";
   if (twice.length > 0) return;
   const names = [...new Set([...areas.flatMap(area => area.names), ...blank.hasAgainstAll && blank.kind !== "referendum" ? [against] : []])];
   const places = (/** @type {string} */ area, /** @type {string} */ one) => [...header ? [area] : [], ...hasStations ? [one] : []];
@@ -72,7 +73,7 @@ function areaView(area, at) {
     header && typedField("name", header),
     blank.kind !== "referendum" && typedField("candidates", w.blankCandidates),
     blank.kind !== "senate" && typedField("stations", w.blankStations),
-    at > 0 && button("×", () => changeBlank({ areas: blank.areas.toSpliced(at, 1) }), { class: "remove", "aria-label": w.remove(area.name) }));
+    at > 0 && button("×", () => changeBlank({ areas: blank.areas.toSpliced(at, 1) }), { class: "remove", "aria-label": w.remove(area) }));
 }
 
 /** @param {Partial<typeof blank>} changed */

@@ -1,9 +1,9 @@
 // What opens below a table at a click on a cell or a finding: the station's figures to correct, or rows to leave out.
-import { button, byId, field, form, h, suggestions } from "./dom.js";
-import { election, used } from "./election.js";
+import { button, byId, field, form, h, menu, suggestions } from "./dom.js";
+import { correctionsFile, election, used } from "./election.js";
 import { constituencyName } from "./paper.js";
-import { reread, setCorrections, state } from "./state.js";
-import { columnWord, figureAt, figuresOf, isSameText, protocolsAt, protocolsOf, spotsOf, tablesOf } from "./tables.js";
+import { reread, setCorrections, state, undoCorrection } from "./state.js";
+import { columnWord, figureAt, figuresOf, isSameText, protocolsAt, protocolsOf, spotsOf, tablesOf, unreadableText } from "./tables.js";
 import { labelOf, language, whole, words } from "./words.js";
 
 /** So many stations are offered where a name fits several. */
@@ -12,12 +12,16 @@ const OFFERED = 20;
 /** The roles of columns whose cells tell rows apart. */
 const LABELS = ["", "none", "station", "region", "place", "constituency", "contest", "round", "version", "ballot", "status", "time", "choice", "party"];
 
+const ACCOUNTS = [
+  "on_list", "present", "received", "issued", "issued_outside", "unused", "lost", "unaccounted", "in_boxes", "in_mobile_boxes", "invalid", "blank", "overvoted", "valid", "not_counted",
+];
+
 /** @param {{ contest: string, constituency: string, station: string }} place */
 function placeName({ contest, constituency, station }) {
   const contests = state.reply?.contests ?? [];
   return [
     contests.length > 1 && contests.find(({ id }) => id === contest)?.title[language()],
-    constituency !== "nation" && constituencyName(constituency),
+    !["nation", ""].includes(constituency) && constituencyName(constituency),
     station !== constituency && `${words().roles.station} ${station}`,
   ].filter(Boolean).join(" · ");
 }
@@ -30,30 +34,58 @@ function today() {
   return new Date(now.getTime() - now.getTimezoneOffset() * 60_000).toISOString().slice(0, 10);
 }
 
-/** @param {Protocol} protocol @param {Spot} [spot] */
-function protocolView(protocol, spot) {
-  const [w, figures, before] = [words(), figuresOf(protocol), election.corrections.at(-1)];
-  const meant = spot?.column && figureAt(figures, spot.row, spot.column);
-  const inputs = figures.map(figure =>
-    h("input", { value: `${figure.value}`, required: true, inputmode: "numeric", pattern: "\\d{1,15}", autocomplete: "off", class: figure === meant && "meant", "data-figure": figure.id }));
+/** @param {Record<string, string | boolean>} attributes */
+const figureInput = attributes => h("input", { required: true, inputmode: "numeric", pattern: "\\d{1,15}", autocomplete: "off", ...attributes });
+
+/** Adds the reason, the author and the day to the fields of figures. @param {HTMLElement[]} fields @param {() => Omit<Correction, "date" | "author" | "reason">[]} changed */
+function correctionForm(fields, changed) {
+  const [w, before] = [words(), election.corrections.at(-1)];
   const wording = { required: true, pattern: ".*[\\p{L}\\p{N}].*" };
   const reason = h("input", { id: "correction-reason", ...wording });
   const author = h("input", { id: "correction-author", ...wording, value: before?.author });
   const date = h("input", { id: "correction-date", type: "date", required: true, max: "9999-12-31", value: before?.date ?? today() });
   const unchanged = h("p", { class: "notice", role: "alert" });
   const send = () => {
-    const changes = figures.map(({ id, name, value }, at) => ({ figure: id, name, old: value, new: Number(inputs[at].value) })).filter(one => one.old !== one.new);
-    if (changes.length === 0) unchanged.textContent = w.nothingChanged;
+    const added = changed().map(change => ({ ...change, date: date.value, author: author.value.trim(), reason: reason.value.trim() }));
+    if (added.length === 0) unchanged.textContent = w.nothingChanged;
     // A second click must not record it again.
-    else if (state.reply) setCorrections([...election.corrections, { ...placeOf(protocol), date: date.value, author: author.value.trim(), reason: reason.value.trim(), changes }]);
+    else if (state.reply) setCorrections([...election.corrections, ...added]);
   };
   return [
-    h("h4", {}, placeName(placeOf(protocol))), h("p", { class: "aside" }, w.correctionAbout),
     form(send,
-      h("div", { class: "figures" }, figures.map(({ name }, at) => field(name, inputs[at]))),
+      h("div", { class: "figures" }, fields),
       field(w.blanks.TEXT, reason), field(w.correctedBy, author), field(w.blanks.DAY, date), h("button", { id: "correction-apply", class: "main" }, w.recordCorrection)),
     unchanged,
   ];
+}
+
+/** @param {Protocol} protocol @param {Spot} [spot] */
+function protocolView(protocol, spot) {
+  const figures = figuresOf(protocol);
+  const meant = spot?.column && figureAt(figures, spot.row, spot.column);
+  const inputs = figures.map(figure => figureInput({ value: `${figure.value}`, class: figure === meant && "meant", "data-figure": figure.id }));
+  const changed = () => figures.map(({ id, name, value }, at) => ({ ...placeOf(protocol), figure: id, name, old: value, new: Number(inputs[at].value) })).filter(one => one.old !== one.new);
+  return [h("h4", {}, placeName(placeOf(protocol))), h("p", { class: "aside" }, words().correctionAbout), correctionForm(figures.map(({ name }, at) => field(name, inputs[at])), changed)];
+}
+
+/** The form for a cell that is not a whole number. Its station may not be counted yet, so the row says which figure it is. @param {Finding} finding @param {Spot} [spot] */
+function unreadableView(finding, spot) {
+  const [w, cell] = [words(), unreadableText(finding)];
+  const papers = state.reply?.contests?.find(({ id }) => id === finding.contest)?.papers ?? [];
+  /** @param {string[]} roles */
+  const cellsWith = (...roles) => spot?.table.columns.filter(({ role }) => roles.includes(role)).map(({ position }) => spot.row.cells[position - 1]) ?? [];
+  const paper = papers.length > 1 ? papers.find(({ constituency }) => cellsWith("constituency", "place", "region").includes(constituency)) : undefined;
+  const lines = new Map([
+    ...(paper ? [paper] : papers).flatMap(({ options }) => options).map(({ id, name }) => /** @type {const} */ ([id, name[language()]])),
+    ...ACCOUNTS.map(id => /** @type {const} */ ([id, labelOf(w.roles, id)])),
+  ]);
+  const names = spot?.column?.role === "votes" ? cellsWith("choice", "party") : [spot?.column?.header ?? ""];
+  const named = [...lines].find(([id, label]) => id === spot?.column?.role || names.some(name => isSameText(name, id) || isSameText(name, label)));
+  const line = menu([["", w.choose], ...lines], named?.[0] ?? "", () => {}, { id: "correction-figure", required: "" });
+  const value = figureInput({ class: "meant" });
+  const place = { contest: finding.contest ?? "", constituency: paper?.constituency ?? "", station: finding.station ?? "" };
+  const changed = () => [{ ...place, figure: line.value, name: lines.get(line.value) ?? "", old: cell, new: Number(value.value) }];
+  return [h("h4", {}, placeName(place)), h("p", { class: "aside" }, w.unreadableAbout({ cell })), correctionForm([field(w.correctedLine, line), field(w.correctValue, value)], changed)];
 }
 
 function closePanel() {
@@ -72,13 +104,14 @@ function rowChoices({ table, row, column }) {
     return isOnly && isTwice && button(words().skipsRow, () => reread([{ options: [["skip", `${columnWord(table, column)}=${value}`]] }]), { id: "row-skip", class: "quiet" });
   }
   return h("div", { class: "answers" }, Object.entries({ skip: words().skips, only: words().keeps }).map(([name, label]) =>
-    button(label(column.header || `${column.position}`, value), () => reread([{ options: [[name, `${columnWord(table, column)}=${value}`]] }]), { id: `rows-${name}`, class: "answer" })));
+    button(label({ column: column.header || `${column.position}`, value }), () => reread([{ options: [[name, `${columnWord(table, column)}=${value}`]] }]), { id: `rows-${name}`, class: "answer" })));
 }
 
-/** @param {Protocol[]} protocols @param {Spot} [spot] */
-function panelBody(protocols, spot) {
+/** @param {Protocol[]} protocols @param {Spot} [spot] @param {Finding} [unreadable] */
+function panelBody(protocols, spot, unreadable) {
   const w = words();
-  if (protocols.length > 0 && used("corrections").length > 0) return h("p", {}, w.hasCorrections);
+  if ((protocols.length > 0 || unreadable) && used("corrections").length > 0) return h("p", {}, w.hasCorrections);
+  if (unreadable) return unreadableView(unreadable, spot);
   if (protocols.length === 1) return protocolView(protocols[0], spot);
   if (protocols.length > 1) return h("div", { class: "answers" }, protocols.slice(0, OFFERED).map(one => button(placeName(placeOf(one)), () => openPanel([one], spot))));
   if (!spot) return h("p", {}, w.noSuchStation);
@@ -86,13 +119,13 @@ function panelBody(protocols, spot) {
   return !rowChoices(spot) && h("p", {}, !spot.table.areTotals ? w.rowsAbout : state.reply?.contests ? w.uncorrectable.unread : w.countFirst);
 }
 
-/** @param {Protocol[]} protocols @param {Spot} [spot] */
-function openPanel(protocols, spot) {
+/** @param {Protocol[]} protocols @param {Spot} [spot] @param {Finding} [unreadable] */
+function openPanel(protocols, spot, unreadable) {
   if (!state.reply) return;
   closePanel();
   const panel = h("div", { id: "cell", class: "card", tabindex: "-1" },
-    button("×", closePanel, { class: "remove", "aria-label": words().close }), panelBody(protocols, spot), spot && rowChoices(spot));
-  const above = byId(spot ? `rows-${spot.table.number}` : "find-station");
+    button("×", closePanel, { class: "remove", "aria-label": words().close }), panelBody(protocols, spot, unreadable), spot && !unreadable && rowChoices(spot));
+  const above = spot ? byId(`rows-${spot.table.number}`) : document.getElementById("find-station") ?? byId("more");
   above.after(panel);
   if (spot) {
     const line = above.querySelectorAll("tbody tr")[spot.table.rows.indexOf(spot.row)];
@@ -106,8 +139,22 @@ function openPanel(protocols, spot) {
   meant?.select();
 }
 
-/** @param {Spot} spot */
-export const openCell = spot => openPanel(protocolsAt(spot.table, spot.row), spot);
+/** The cell of a finding, or else its row. @param {Finding} finding @param {Table[]} tables */
+function spotOf(finding, tables) {
+  const spots = spotsOf(finding, tables);
+  return spots.find(({ row, column }) => column && row.line === finding.place?.[1]) ?? spots.find(({ column }) => column) ?? spots.at(0);
+}
+
+/** A click on a figure of a row with an unreadable cell opens that cell, since the row is not counted until it is corrected. @param {Spot} spot */
+export function openCell(spot) {
+  const inRow = findingsNow().filter(unreadableText).map(finding => ({ finding, at: spotOf(finding, [spot.table]) })).filter(({ finding, at }) => at?.row === spot.row && spot.row.line === finding.place?.[1]);
+  const text = spot.column && spot.row.cells[spot.column.position - 1];
+  const clicked = inRow.find(({ finding }) => unreadableText(finding) === text);
+  const protocols = protocolsAt(spot.table, spot.row);
+  if (clicked) openPanel([], spot, clicked.finding);
+  else if (inRow.length > 0 && protocols.length === 0 && !rowChoices(spot)) openPanel([], inRow[0].at, inRow[0].finding);
+  else openPanel(protocols, spot);
+}
 
 /** The warnings of the count as it is now. */
 export const findingsNow = () => (state.reply?.result ?? state.reply?.error)?.warnings.first ?? [];
@@ -115,8 +162,8 @@ export const findingsNow = () => (state.reply?.result ?? state.reply?.error)?.wa
 /** The button that leads from a finding to its cell, or to its station where the row is not shown. @param {Finding} finding */
 export function leadView(finding) {
   const tables = state.reply ? tablesOf(state.reply) : [];
-  const spots = spotsOf(finding, tables);
-  const spot = spots.find(({ column }) => column) ?? spots.at(0);
+  const spot = spotOf(finding, tables);
+  if (unreadableText(finding)) return button(words().correctFigure, () => openPanel([], spot, finding), { class: "lead" });
   const protocols = finding.station ? protocolsOf(finding.station).filter(({ contest }) => !finding.contest || contest.id === finding.contest) : [];
   const open = () => {
     // Where a row and a column both do not add up, the wrong figure is likely where they cross.
@@ -135,14 +182,26 @@ export function stationSearch() {
     form(() => openPanel(protocolsOf(input.value)), field(w.roles.station, input), suggestions("station-names", names), h("button", { id: "station-open" }, w.open)));
 }
 
+/** @param {Correction} correction */
+function describe(correction) {
+  const { name, old, new: value } = correction;
+  return [placeName(correction), `${name}: ${typeof old === "string" ? old : whole(old)} → ${whole(value)}`].filter(Boolean).join(" · ");
+}
+
 export function correctionsView() {
   const [w, all] = [words(), election.corrections];
-  /** Later corrections of a station start from the figures that this one left. @param {Correction} one @param {number} from */
-  const undo = (one, from) => setCorrections(all.filter((other, at) => at < from || placeName(other) !== placeName(one)));
-  return all.length > 0 && [h("h3", {}, w.uses.corrections), h("ul", { id: "corrections", class: "items choices" }, all.map((one, at) =>
+  return all.length > 0 && [h("h3", {}, w.uses.corrections), h("ul", { id: "corrections", class: "items choices" }, all.map(one =>
     h("li", {},
-      h("span", {},
-        [placeName(one), ...one.changes.map(change => `${change.name}: ${whole(change.old)} → ${whole(change.new)}`)].filter(Boolean).join(" · "),
-        h("small", {}, [one.reason, one.author, one.date].join(" · "))),
-      button(w.undo, () => undo(one, at), { class: "quiet" }))))];
+      h("span", {}, describe(one), h("small", {}, [one.reason, one.author, one.date].join(" · "))),
+      button(w.undo, () => undoCorrection(one), { class: "quiet", "aria-label": `${w.undo}: ${describe(one)}` }))))];
+}
+
+/** Offers to drop the correction that an error is about, if it was made on the page. @param {Refusal} error */
+export function misfitView({ input }) {
+  const w = words();
+  const correction = input?.line && input.file === correctionsFile()?.name && election.corrections[input.line - 2];
+  if (!correction) return undefined;
+  const text = w.correctionMisfits({ correction: describe(correction) });
+  return h("div", { id: "misfit", class: "card question", role: "group", "aria-label": text }, h("p", {}, text),
+    h("div", { class: "answers" }, button(w.dropCorrection, () => state.reply && undoCorrection(correction), { id: "drop-correction", class: "answer" })));
 }

@@ -1,13 +1,17 @@
 // The page's side of the worker: one request at a time, and a new worker after one was cancelled or has crashed.
+import loadBrotli, { decompress } from "brotli-dec-wasm/web";
 import { byId } from "./dom.js";
 
-/** A file that the build has put into the page. @param {string} name */
-export function embedded(name) {
+/** The compressed bytes of a file that the build has put into the page. @param {string} name */
+function compressed(name) {
   const text = atob(byId(name).textContent ?? "");
   const packed = new Uint8Array(text.length);
   for (let at = 0; at < text.length; at += 1) packed[at] = text.charCodeAt(at);
-  return new Response(new Blob([packed]).stream().pipeThrough(new DecompressionStream("gzip"))).arrayBuffer();
+  return packed;
 }
+
+/** The contents of an embedded gzip file. @param {string} name */
+export const embedded = name => new Response(new Blob([compressed(name)]).stream().pipeThrough(new DecompressionStream("gzip"))).arrayBuffer();
 
 /** @type {Promise<{ module: WebAssembly.Module, address: string }> | undefined} */
 let compiled;
@@ -16,10 +20,13 @@ let worker;
 /** @type {((reply: Reply) => void) | undefined} */
 let waiting;
 
-const compile = async () => ({
-  module: await WebAssembly.compile(await embedded("saylau.wasm")),
-  address: URL.createObjectURL(new Blob([await embedded("worker.js")], { type: "text/javascript" })),
-});
+async function compile() {
+  await loadBrotli({ module_or_path: embedded("brotli.wasm") });
+  return {
+    module: await WebAssembly.compile(/** @type {Uint8Array<ArrayBuffer>} */ (decompress(compressed("saylau.wasm")))),
+    address: URL.createObjectURL(new Blob([await embedded("worker.js")], { type: "text/javascript" })),
+  };
+}
 
 /** @param {Reply} reply */
 function settle(reply) {

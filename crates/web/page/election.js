@@ -10,15 +10,19 @@ export const election = {
   choices: [],
   /** @type {Correction[]} Replaced as a whole, never changed. */
   corrections: [],
+  /** Whether the files are those of a made-up example. */
+  isExample: false,
+  /** Whether the latest reading took the seats from a column. */
+  readsSeats: false,
 };
 
 /** What a file can be used for. */
-export const USES = ["votes", "second-round", "voters", "candidates", "commission", "key", "corrections", "expect", "lower-commissions", "lists"];
+export const USES = ["votes", "second-round", "voters", "candidates", "commission", "key", "corrections", "expect", "lower-commissions", "lists", "repeat-voting"];
 const ONE_FILE = ["voters", "candidates", "commission", "corrections", "lists"];
 
 /** The options that add up. The command takes any other once. */
-const REPEATED = ["column", "only", "skip", "invalid", "same", "others", "list-threshold", "withdrawn", "lot", "ruling", "accept", "second-round", "expect", "lower-commissions"];
-export const FLAGS = ["strict", "provisional", "merge-small", "no-merge-small", "batch", "until-two"];
+const REPEATED = ["column", "only", "skip", "invalid", "same", "others", "list-threshold", "withdrawn", "lot", "ruling", "accept", "second-round", "expect", "lower-commissions", "repeat-voting"];
+export const FLAGS = ["replace", "strict", "provisional", "merge-small", "no-merge-small", "batch", "until-two"];
 
 export const CONTROL_FIGURES = ["ballots", "invalid", "stations"];
 
@@ -39,6 +43,10 @@ export const addsUp = () => election.items.some(({ part, use }) => part && use !
 /** Whether the election and its ballot paper are still to be said. */
 export const isNewCount = () => !storedElection() && !addsUp();
 
+/** Whether a column gives the seats of each constituency, so that no single number applies. */
+const hasSeatsColumn = () => election.fields.rule === "party-list"
+  && (election.readsSeats || election.choices.some(({ options }) => options.some(([name, value]) => name === "column" && sides(value)[0] === "seats")));
+
 /** The fields that apply. Only these are shown, and only these reach the command, so that nothing unseen holds. */
 export function fieldNames() {
   const { kind, rule } = election.fields;
@@ -48,12 +56,13 @@ export function fieldNames() {
     date: isNew,
     law: isNew && !isOwn,
     rule: isOwn,
-    seats: (isOwn && ["party-list", "plurality", "stv"].includes(rule)) || (isNew && kind === "maslikhat"),
+    seats: (isOwn && ["party-list", "plurality", "stv"].includes(rule) && !hasSeatsColumn()) || (isNew && kind === "maslikhat"),
     threshold: isOwn && ["party-list", "majority", "question"].includes(rule),
     "threshold-in": isOwn && rule === "party-list",
     quorum: isOwn,
     method: isOwn && ["party-list", "stv"].includes(rule),
     "second-date": used("second-round").some(({ part }) => !part),
+    "repeat-date": used("repeat-voting").length > 0,
     voters: used("voters").length === 0,
     present: kind === "senate" && used("voters").length === 0,
     title: isNew,
@@ -63,10 +72,17 @@ export function fieldNames() {
   return Object.entries(applies).filter(([, does]) => does).map(([name]) => name);
 }
 
-/** The fields that a result cannot do without. */
-export const REQUIRED = ["kind", "date", "rule", "second-date"];
+/** Whether a result cannot do without a field. @param {string} name */
+export function isRequired(name) {
+  const { kind, rule } = election.fields;
+  return ["kind", "date", "rule", "second-date", "repeat-date"].includes(name) || (name === "seats" && kind === "custom") || (name === "method" && rule === "stv");
+}
 
-export const lackingFields = () => fieldNames().filter(name => REQUIRED.includes(name) && !election.fields[name]);
+/** The required fields that are empty. Only a count shows whether the seats of lists are in a column instead. */
+export const lackingFields = () => fieldNames().filter(name => isRequired(name) && !election.fields[name] && !(name === "seats" && election.fields.rule === "party-list"));
+
+/** The files that were added to a stored election, and may be its runoff or more votes of the same round. */
+export const possibleRunoffs = () => storedElection() ? used("votes").filter(item => item.mayBeRunoff) : [];
 
 /** A use that several files have, where only one would be read. */
 export const contestedUse = () => ONE_FILE.find(use => allItems().filter(item => item.use === use).length > 1);
@@ -99,8 +115,8 @@ const writtenCorrections = new WeakMap();
 export function correctionsFile() {
   const { corrections, items } = election;
   if (corrections.length === 0) return undefined;
-  const rows = corrections.flatMap(({ date, author, reason, contest, station, constituency, changes }) => changes.map(change =>
-    [date, author, reason, contest, station, change.figure, change.old, change.new, constituency === "nation" ? "" : constituency]));
+  const rows = corrections.map(({ date, author, reason, contest, station, figure, old, new: value, constituency }) =>
+    [date, author, reason, contest, station, figure, old, value, constituency === "nation" ? "" : constituency]);
   const lines = rows.map(row => `${row.map(cell => `"${`${cell}`.replace(/\p{Cc}/gu, " ").replaceAll('"', '""')}"`).join()}\n`);
   const blob = writtenCorrections.get(corrections) ?? new Blob(["date,author,reason,contest,station,figure,old,new,constituency\n", ...lines]);
   writtenCorrections.set(corrections, blob);

@@ -2,7 +2,7 @@
 import { blankView } from "./blank.js";
 import { button, field, fill, h, heading, menu } from "./dom.js";
 import { holds, ofPicker } from "./dropped.js";
-import { REQUIRED, USES, addsUp, election, fieldNames, used } from "./election.js";
+import { USES, addsUp, election, fieldNames, isRequired, used } from "./election.js";
 import { EXAMPLES, addFiles, begin, hasUnsavedWork, setField, setUse, state } from "./state.js";
 import { labelOf, size, words } from "./words.js";
 
@@ -33,10 +33,10 @@ function itemRow(item, at) {
   const uses = item.part ? [["result", w.aResult], ["votes", w.aPart], ["second-round", w.uses["second-round"]]] : USES.map(use => [use, labelOf(w.uses, use)]);
   const fixed = item.use === "result" && !item.part ? w.aResult : holds(item, "election.toml") && w.anElection;
   return h("li", {},
-    h("span", {}, h("b", {}, item.name), h("small", {}, item.part && `${item.part} · `, item.isFolder ? `${w.files(item.members.length)} · ${bytes}` : bytes)),
+    h("span", {}, h("b", {}, item.name), h("small", {}, item.part && `${item.part} · `, item.isFolder ? `${w.files({ count: item.members.length })} · ${bytes}` : bytes)),
     fixed ? h("span", { class: "fixed" }, fixed)
-      : menu(uses, item.use, use => setUse(item, use), { id: `use-${at}`, "aria-label": w.useOf(item.name) }),
-    button("×", () => setUse(item), { id: `remove-${at}`, class: "remove", "aria-label": w.remove(item.name), title: w.remove(item.name) }));
+      : menu(uses, item.use, use => setUse(item, use), { id: `use-${at}`, "aria-label": w.useOf(item) }),
+    button("×", () => setUse(item), { id: `remove-${at}`, class: "remove", "aria-label": w.remove(item), title: w.remove(item) }));
 }
 
 /** @param {string} name */
@@ -48,7 +48,7 @@ function control(name) {
     kind: [state.lists.kinds, w.kinds],
     law: [state.lists.laws, {}],
     rule: [state.lists.rules, w.rules],
-    "threshold-in": [["nation"], w.values["threshold-in"]],
+    "threshold-in": [["nation"], w.thresholdInValues],
     method: [isStv ? ["scotland", "portland"] : ["largest-remainders", "d-hondt", "sainte-lague"], w.methods],
   };
   if (name in menus) {
@@ -67,8 +67,15 @@ function control(name) {
 /** @param {string} name */
 function fieldView(name) {
   const [w, input] = [words(), control(name)];
-  input.required = REQUIRED.includes(name);
+  input.required = isRequired(name);
   return field(labelOf(w.fields, name) + (input.required ? ` (${w.required})` : ""), input);
+}
+
+/** The text field that has the focus, if its text has not been counted yet. */
+export function editedField() {
+  const input = document.activeElement;
+  const isEdited = input instanceof HTMLInputElement && input.matches(".fields [type=text]") && input.value.trim() !== (election.fields[input.id.replace("field-", "")] ?? "");
+  return isEdited ? input : undefined;
 }
 
 export function showFiles() {

@@ -4,8 +4,8 @@ import { blank } from "./blank.js";
 import { cancel } from "./counter.js";
 import { button, byId, fill, h } from "./dom.js";
 import { ofDrop } from "./dropped.js";
-import { election, used } from "./election.js";
-import { showFiles } from "./files.js";
+import { command, election, used } from "./election.js";
+import { editedField, showFiles } from "./files.js";
 import { showReading } from "./reading.js";
 import { showResult } from "./result.js";
 import { addDropped, changes, hasUnsavedWork, recount, state } from "./state.js";
@@ -36,6 +36,8 @@ function spoken() {
   const { result, error, stop, verification } = state.reply ?? {};
   if (stop) return words().stops[stop.why];
   if (verification) return verdictOf(verification);
+  const question = document.querySelector(".question[id]");
+  if (question) return question.ariaLabel;
   return told((result?.headline ?? error?.questions[0]?.text ?? error?.input?.text ?? error?.text)?.[language()] ?? "");
 }
 
@@ -75,6 +77,22 @@ changes.addEventListener("work", showWork);
 changes.addEventListener("progress", event => document.getElementById("progress")?.setAttribute("value", `${/** @type {CustomEvent<number>} */ (event).detail}`));
 
 addEventListener("beforeunload", event => (hasUnsavedWork() || (!blank.isSaved && election.items.length === 0)) && event.preventDefault());
+// Leaving an edited field starts a count, which would remove the button of steps 2 and 3 before the mouse is released.
+// So the field keeps the focus until the click, and the click is repeated on the new button after the count.
+/** @param {Event} event */
+const buttonBelowField = ({ target }) => editedField() && target instanceof Element && target.closest(":is(#reading, #result, #ready) :is(button[id], button[data-options])");
+addEventListener("mousedown", event => buttonBelowField(event) && event.preventDefault());
+addEventListener("click", event => {
+  const clicked = buttonBelowField(event);
+  if (!clicked) return;
+  event.stopPropagation();
+  event.preventDefault();
+  editedField()?.blur();
+  const asked = JSON.stringify(command());
+  const selector = clicked.id ? `#${clicked.id}` : `[data-options="${CSS.escape(clicked.getAttribute("data-options") ?? "")}"]`;
+  const repeat = () => asked === JSON.stringify(command()) && /** @type {HTMLElement | null} */ (document.querySelector(selector))?.click();
+  changes.addEventListener("reply", repeat, { once: true });
+}, { capture: true });
 addEventListener("hashchange", showAll);
 addEventListener("keydown", ({ key }) => key === "Escape" && state.work !== "starting" && cancel());
 addEventListener("dragover", event => {

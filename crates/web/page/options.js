@@ -7,10 +7,10 @@ import { columnWord } from "./tables.js";
 import { labelOf, words } from "./words.js";
 
 /** These change which figures are read. */
-const OF_READING = ["skip", "only", "invalid", "same", "sheet", "contest", "keep", "encoding", "header", "missing"];
+const OF_READING = ["skip", "only", "invalid", "same", "sheet", "contest", "keep", "encoding", "header", "missing", "member", "profile"];
 
 /** The empty name stands for any option of the command. */
-const SETTINGS = [...OF_READING, "others", "list-threshold", "withdrawn", "round", "amends-constitution", "votes-each", "base", "decided-on", "decided-by", ""];
+const SETTINGS = [...OF_READING, "others", "list-threshold", "withdrawn", "round", "amends-constitution", "votes-each", "base", "decided-on", "decided-by", "max-bytes", ""];
 
 /** The names on the ballot papers, and the texts of the tables. @param {Table[]} tables */
 export function knownNames(tables) {

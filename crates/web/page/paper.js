@@ -58,18 +58,18 @@ function giveFate(name, is, tables) {
 }
 
 /** @param {string} is */
-export const fateLabel = is => is.startsWith("=") ? words().sameAs(is.slice(1)) : labelOf(words().fates, is);
+export const fateLabel = is => is.startsWith("=") ? words().sameAs({ name: is.slice(1) }) : labelOf(words().fates, is);
 
 /** @param {Fate} fate @param {string[]} others @param {Table[]} tables @param {string} id */
 function fateMenu({ name, is }, others, tables, id, isList = false) {
   const out = leavingOut(name, tables).length > 0 ? ["out"] : [];
   const all = new Set(["candidate", "spoilt", "against-all", ...out, ...others.filter(other => other !== name).slice(0, NAMESAKES).map(other => `=${other}`), is]);
   const label = (/** @type {string} */ one) => isList && one === "candidate" ? words().aList : fateLabel(one);
-  return menu([...all].map(one => [one, label(one)]), is, one => giveFate(name, one, tables), { id, "data-name": name, "aria-label": words().fateOf(name) });
+  return menu([...all].map(one => [one, label(one)]), is, one => giveFate(name, one, tables), { id, "data-name": name, "aria-label": words().fateOf({ name }) });
 }
 
 /** @param {string} id */
-export const constituencyName = id => /^\d+$/.test(id) ? words().constituency(id) : id;
+export const constituencyName = id => /^\d+$/.test(id) ? words().constituency({ number: id }) : id;
 
 /** The spoilt ballots beside the votes, where every station states them. @param {Paper} paper */
 function spoiltView(paper) {
@@ -101,7 +101,7 @@ function contestsView(papers, tables) {
   const constituencies = new Set(contests.filter(own => own.length > 1).flat().map(({ place }) => place.en));
   return contests.map((own, at) => {
     const list = (/** @type {Paper[]} */ some) => h("div", { class: "papers" }, some.map(paper => paperView(paper, constituencies.has(paper.place.en), tables)));
-    const more = h("details", { id: `papers-${at}` }, h("summary", {}, words().allPapers(own.length)));
+    const more = h("details", { id: `papers-${at}` }, h("summary", {}, words().allPapers({ count: own.length })));
     more.addEventListener("toggle", () => more.append(list(own.slice(PAPERS))), { once: true });
     return [contests.length > 1 && h("h4", {}, own[0].title[language()]), list(own.slice(0, PAPERS)), own.length > PAPERS && more];
   });

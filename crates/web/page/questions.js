@@ -6,8 +6,9 @@ import { USES, chosenValue, election, gives, typed, used } from "./election.js";
 import { pick } from "./files.js";
 import { columnMenu } from "./options.js";
 import { fateLabel } from "./paper.js";
-import { choose, reread, state } from "./state.js";
-import { tablesOf } from "./tables.js";
+import { seatColumns } from "./seats.js";
+import { choose, reread, setUse, state } from "./state.js";
+import { columnWord, tablesOf } from "./tables.js";
 import { labelOf, language, words } from "./words.js";
 
 /** The end of a value that a person has to fill in. */
@@ -22,10 +23,11 @@ const reply = choices => state.reply && choose(choices);
 /** @param {Choice} choice */
 function labelOfChoice(choice) {
   const { options, meaning, fate, columns } = choice;
-  if (columns) return words()[columns.areCounted ? "countsColumns" : "leavesColumns"](columns.headers);
+  if (columns) return words()[columns.areCounted ? "countsColumns" : "leavesColumns"](columns);
   // The program's words for these two lead into a command, and make no button.
   if (gives(choice, "accept")) return words().accepts;
   if (gives(choice, "second-round")) return words().isRunoff;
+  if (gives(choice, "replace")) return words().recordsProtocols;
   if (fate) return `${fate.name} → ${fateLabel(fate.is)}`;
   if (meaning?.[language()]) return told(meaning[language()].replace(/\bNAME\b/, "…"));
   return options.map(([name, value]) => meaningOf([name, value.replace(BLANK, "$1")])).join("; ");
@@ -58,7 +60,7 @@ function blankOf([name, value]) {
   if (name === "column" && value.endsWith("=N") && tables.length > 0) return [w.column, columnMenu(tables)];
   // There is one reason for all that is accepted, so a second finding adds to the first one's.
   const input = h("input", { type: kind === "DAY" ? "date" : "text", required: true, value: name === "reason" && chosenValue(name), list: kind === "NAME" && "known-names" });
-  return [name === "second-date" ? w.fields[name] : labelOf(w.blanks, kind === "NUMBER" ? "N" : kind), input];
+  return [name === "second-date" ? w.fields[name] : name === "decided-by" || name === "decided-on" ? w.options[name] : labelOf({ ...w.blanks, NUMBER: w.blanks.N, "…": w.value }, kind), input];
 }
 
 /** @param {Answer} answer */
@@ -77,7 +79,7 @@ function answerView(answer) {
 function severalView({ answers, choose: number }) {
   /** @type {Answer[]} */
   let ticked = [];
-  const confirm = button(words().chooseSeveral(number), () => reply(ticked), { disabled: true, class: "main" });
+  const confirm = button(words().chooseSeveral({ count: number }), () => reply(ticked), { disabled: true, class: "main" });
   /** @param {Answer} answer */
   const tick = answer => {
     ticked = ticked.includes(answer) ? ticked.filter(other => other !== answer) : [...ticked, answer];
@@ -96,8 +98,38 @@ export function questionView(question) {
   if (role && state.reply?.error?.undecided && state.reply.reading?.tables.some(({ areTotals }) => areTotals)) {
     answers.push({ options: [["column", `${role}=N`]], meaning: NO_WORDS, complete: false });
   }
+  if (state.reply?.error?.further.en.includes("--replace")) {
+    answers.push({ options: [["replace", "yes"], ["reason", "TEXT"], ["decided-by", "TEXT"], ["decided-on", "DAY"]], meaning: NO_WORDS, complete: false });
+  }
   const buttons = question.choose > 1 ? severalView(question) : answers.toSorted((one, other) => +other.complete - +one.complete).map(answerView);
   return h("div", { class: "card question", role: "group", "aria-label": told(text) }, h("p", {}, told(text)), answers.length > 0 && h("div", { class: "answers" }, buttons));
+}
+
+/** A question that the page asks itself. @param {string} id @param {string} text @param {HTMLElement[]} buttons */
+const ownQuestion = (id, text, buttons) => h("div", { id, class: "card question", role: "group", "aria-label": text }, h("p", {}, text), h("div", { class: "answers" }, buttons));
+
+/** @param {Item} item */
+export function runoffQuestion(item) {
+  const w = words();
+  return ownQuestion("ask-runoff", w.askRunoff(item), [
+    button(w.isRunoff, () => setUse(item, "second-round"), { id: "is-runoff", class: "answer" }),
+    button(w.isSameRound, () => setUse(item, "votes"), { id: "is-same-round", class: "answer" }),
+    button(w.leaveFileOut, () => setUse(item), { id: "leave-out", class: "answer" }),
+  ]);
+}
+
+/** Offers the roles that give each constituency its own seats, if a table seems to have them. */
+export function seatsQuestion() {
+  const found = state.reply && seatColumns(state.reply);
+  if (!found) return undefined;
+  const [w, { table, seats, place }] = [words(), found];
+  /** @param {string} role @param {Column} column @returns {Choice} */
+  const giving = (role, column) => ({ options: [["column", `${role}=${columnWord(table, column)}`]] });
+  // Only a rule of one's own shares out seats by constituency.
+  const roles = [giving("seats", seats), giving("constituency", place), ...election.fields.kind === "custom" ? [] : [{ options: [/** @type {Setting} */ (["rule", "party-list"])] }]];
+  const accept = h("button", { type: "button", id: "own-seats", class: "answer", click: () => state.reply && reread(roles) },
+    w.hasOwnSeats, h("small", {}, roles.flatMap(({ options }) => options.map(meaningOf)).join("; ")));
+  return ownQuestion("ask-seats", w.askSeats({ seats: seats.header || seats.position, place: place.header || place.position }), [accept, choiceButton(giving("none", seats))]);
 }
 
 /** @param {Finding} finding @param {Answer[]} acceptances They are folded away, since a figure is more often mistyped than wrong in the protocol. */
@@ -106,7 +138,7 @@ export function findingView(finding, acceptances = []) {
   const given = election.choices.flatMap(({ options }) => options.map(typed));
   const [offered, lead] = [offeredBy(finding).filter(({ options }) => !given.includes(typed(options[0]))), leadView(finding)];
   const { station, place } = finding;
-  const where = [station && `${w.roles.station} ${station}`, place && place[0] !== "election.toml" && w.place(...place)].filter(Boolean);
+  const where = [station && `${w.roles.station} ${station}`, place && place[0] !== "election.toml" && w.place({ file: place[0], line: `${place[1]}` })].filter(Boolean);
   const help = finding.code in w.help ? labelOf(w.help, finding.code) : onThePage(finding.help[language()]);
   return h("div", { class: `card ${finding.blocking ? "bad" : finding.warning ? "warn" : ""}`, "data-code": finding.code },
     h("p", {}, told(finding.text[language()])),

@@ -1,11 +1,11 @@
 // The second step: how the files were read, and what stands in the way of a result.
 import { onThePage, sentence, told } from "./advice.js";
-import { correctionsView, findingsNow, stationSearch } from "./corrections.js";
+import { correctionsView, findingsNow, misfitView, stationSearch } from "./corrections.js";
 import { button, fill, h, heading, suggestions } from "./dom.js";
-import { chosenValue, contestedUse, used } from "./election.js";
+import { chosenValue, contestedUse, possibleRunoffs, used } from "./election.js";
 import { knownNames, optionForm } from "./options.js";
 import { ballotPaperView } from "./paper.js";
-import { choiceButton, choicesView, findingView, questionView } from "./questions.js";
+import { choiceButton, choicesView, findingView, questionView, runoffQuestion, seatsQuestion } from "./questions.js";
 import { choose, recount, state } from "./state.js";
 import { tableView } from "./table.js";
 import { spotsOf, tablesOf } from "./tables.js";
@@ -19,7 +19,7 @@ export const stopView = ({ why, detail }, again = recount) => h("div", { class: 
 /** @param {Refusal} error */
 export function messageView({ text, input }) {
   return h("div", { class: "card bad message" }, h("p", {}, told((input?.text ?? text)[language()].trim())), input && [
-    h("small", {}, input.line ? words().place(input.file, input.line) : input.file),
+    h("small", {}, input.line ? words().place({ file: input.file, line: `${input.line}` }) : input.file),
     input.written && h("pre", {}, input.written),
     h("small", {}, sentence(onThePage(input.help[language()]))),
     input.sheets.length > 0 && h("div", { class: "answers" }, input.sheets.map(sheet => choiceButton({ options: [["sheet", sheet]] }))),
@@ -31,7 +31,7 @@ export function warningsView({ count, first }, shown, questions = []) {
   const own = first.filter(finding => !shown.some(other => other.text.en === finding.text.en));
   return [
     own.map(finding => findingView(finding, questions.find(({ text }) => text.en === finding.text.en)?.answers)),
-    count > first.length && h("p", { class: "aside" }, words().moreFindings(count - first.length)),
+    count > first.length && h("p", { class: "aside" }, words().moreFindings({ count: count - first.length })),
   ];
 }
 
@@ -45,7 +45,7 @@ function furtherView({ text, further, questions, undecided }) {
 /** @param {Refusal} error */
 function refusalView(error) {
   const w = words();
-  if (error.questions.length === 0 && !error.undecided) return [messageView(error), warningsView(error.warnings, [])];
+  if (error.questions.length === 0 && !error.undecided) return [misfitView(error) ?? messageView(error), warningsView(error.warnings, [])];
   return [
     error.questions.filter(({ text }) => !error.warnings.first.some(one => one.text.en === text.en)).map(questionView),
     warningsView(error.warnings, [], error.questions),
@@ -58,7 +58,8 @@ function refusalView(error) {
 function readingBody() {
   const [w, { reply }, contested] = [words(), state, contestedUse()];
   if (reply?.stop) return [stopView(reply.stop), choicesView()];
-  if (contested) return [h("div", { class: "card bad" }, h("p", {}, w.contested(labelOf(w.uses, contested)))), correctionsView()];
+  if (contested) return [h("div", { class: "card bad" }, h("p", {}, w.contested({ use: labelOf(w.uses, contested) }))), correctionsView()];
+  if (possibleRunoffs().length > 0) return runoffQuestion(possibleRunoffs()[0]);
   if (!reply || used("votes").length === 0) return h("p", { class: "waiting" }, used("votes").length > 0 ? w.work.counting : w.readingWaits);
   const { error, reading } = reply;
   const refused = error?.warnings.first.map(({ text }) => text.en) ?? [];
@@ -66,7 +67,7 @@ function readingBody() {
   const tables = tablesOf(reply);
   const spots = findingsNow().flatMap(finding => spotsOf(finding, tables));
   return [
-    error && refusalView(error),
+    seatsQuestion() ?? (error && refusalView(error)),
     tables.map(table => tableView(table, spots)),
     ballotPaperView(reading?.papers ?? [], tables),
     looseEnds.length > 0 && [h("h3", {}, w.looseEndsTitle), looseEnds.map(finding => findingView(finding))],

@@ -2,7 +2,7 @@
 import { button, byId, fill, h, heading, save } from "./dom.js";
 import { command, commandLine, correctionsFile, lackingFields, used } from "./election.js";
 import { messageView, stopView, warningsView } from "./reading.js";
-import { markSaved, perform, state, unusedItems } from "./state.js";
+import { hasUnsavedWork, isSaved, markSaved, perform, state, unusedItems } from "./state.js";
 import { labelOf, language, words } from "./words.js";
 
 /** Makes the report or the protocol a part of this page, with one choice of language and one scroll bar. @param {HTMLIFrameElement} frame */
@@ -31,12 +31,17 @@ async function made(asked, again) {
   return reply?.made[0];
 }
 
-/** @param {"pack-result" | "pack-election"} to @param {string} folder */
-async function download(to, folder) {
-  const archive = await made({ to, command: command(), folder }, () => download(to, folder));
+/** Whether the user has the result, and would lose the election folder by leaving. */
+const lacksElection = () => isSaved("result") && hasUnsavedWork();
+
+/** @param {"result" | "election"} what @param {Result} result */
+async function download(what, result) {
+  const archive = await made({ to: `pack-${what}`, command: command(), folder: `${nameOf(result)}-${what}` }, () => download(what, result));
   if (!archive) return;
   save(archive, "application/zip");
-  markSaved();
+  markSaved(what);
+  byId("unsaved").hidden = !lacksElection();
+  showReady(result);
 }
 
 /** @param {"report" | "protocol"} name @param {boolean} prints */
@@ -57,7 +62,7 @@ async function showSheet(name, prints = false) {
 
 export function unusedView() {
   const unused = unusedItems();
-  return unused.length > 0 && h("div", { class: "card warn", id: "unused" }, h("p", {}, words().unused(unused.map(({ name }) => name).join(", "))));
+  return unused.length > 0 && h("div", { class: "card warn", id: "unused" }, h("p", {}, words().unused({ names: unused.map(({ name }) => name).join(", ") })));
 }
 
 /** What the result rests on, with the way to whatever is still open. @param {Finding} basis */
@@ -83,11 +88,11 @@ function showReady(result) {
   const w = words();
   readyWatcher.disconnect();
   if (!result) return fill("ready");
-  const warnings = result.warnings.count > 0 ? ` (${w.warningCount(result.warnings.count)})` : "";
+  const warnings = result.warnings.count > 0 ? ` (${w.warningCount(result.warnings)})` : "";
   fill("ready",
-    h("span", {}, `${result.provisional ? w.isProvisional : w.isReady} ${result.headline[language()].split("\n")[0]}${warnings}`),
+    h("span", {}, lacksElection() ? w.electionUnsaved : `${result.provisional ? w.isProvisional : w.isReady} ${result.headline[language()].split("\n")[0]}${warnings}`),
     button(w.showResult, () => byId("result").scrollIntoView(), { id: "ready-show" }),
-    button(w.saveResult, () => download("pack-result", `${nameOf(result)}-result`), { id: "ready-save", class: "main" }));
+    button(lacksElection() ? w.saveElection : w.saveResult, () => download(lacksElection() ? "election" : "result", result), { id: "ready-save", class: "main" }));
   readyWatcher.observe(byId("save-result"));
 }
 
@@ -105,16 +110,17 @@ function resultBody(result, reading) {
       unusedView(),
       warningsView(result.warnings, reading?.looseEnds ?? []),
       h("p", { class: "row" },
-        button(w.saveResult, () => download("pack-result", `${name}-result`), { id: "save-result", class: "main" }),
-        button(w.saveElection, () => download("pack-election", `${name}-election`), { id: "save-election" }),
+        button(w.saveResult, () => download("result", result), { id: "save-result", class: "main" }),
+        button(w.saveElection, () => download("election", result), { id: "save-election" }),
         button(w.printProtocol, () => showSheet("protocol", true), { id: "print" })),
+      h("div", { id: "unsaved", class: "card warn", role: "alert", hidden: !lacksElection() }, h("p", {}, w.electionUnsaved)),
       h("p", { class: "aside" }, w.savingAbout),
       part && h("p", { class: "notice", id: "to-sign" }, w.signPart),
       reading?.namesVoters && h("div", { class: "card warn", id: "private" }, h("p", {}, w.namesVoters)),
       h("div", { id: "trouble", role: "alert", hidden: true }),
       h("details", { id: "as-command" }, h("summary", {}, w.commandTitle),
         h("pre", { id: "command" }, commandLine(command(), `${name}-result`).map((piece, at) => [at > 0 && " ", h("span", {}, piece)])),
-        corrections && button(w.saveFile(corrections.name), () => save(corrections, "text/csv"), { id: "save-corrections", class: "quiet" })),
+        corrections && button(w.saveFile(corrections), () => save(corrections, "text/csv"), { id: "save-corrections", class: "quiet" })),
       h("p", { class: "aside" }, "SHA-256 record.json ", h("code", { id: "sha256" }, result.sha256))),
     h("div", { class: "viewer" },
       h("p", { class: "tabs" }, button(w.report, () => showSheet("report"), { id: "show-report" }), button(w.protocol, () => showSheet("protocol"), { id: "show-protocol" })),

@@ -1,7 +1,8 @@
 // What the page knows, and every way in which that changes. Each change counts again, and takes the former result away at once.
 import { ask, cancel, embedded } from "./counter.js";
 import { holds, itemsOf, partOf } from "./dropped.js";
-import { USES, addsUp, allItems, command, contestedUse, election, fieldNames, filesOf, forgetAnswers, gives, lackingFields, numberOf, sent, sentFile, storedElection, used, withdraw } from "./election.js";
+import { USES, addsUp, allItems, command, contestedUse, election, fieldNames, filesOf, forgetAnswers, gives, lackingFields, numberOf, possibleRunoffs, sent, sentFile, storedElection, used, withdraw } from "./election.js";
+import { seatColumns } from "./seats.js";
 import { words } from "./words.js";
 
 /** @typedef {"starting" | "listing" | "counting" | "verifying" | "packing" | "unpacking"} Work */
@@ -15,8 +16,8 @@ export const state = {
   work: undefined,
   /** @type {(() => string)[]} What happened to the files, worded when it is shown. */
   notices: [],
-  /** The command whose result was downloaded last. */
-  saved: "",
+  /** The commands whose result and whose election folder were downloaded last. */
+  saved: { result: "", election: "" },
 };
 
 /** Says which part of the page is out of date: `files`, `reply`, `stale` or `work`. A `progress` has its share. */
@@ -27,11 +28,20 @@ const tell = (type, detail) => changes.dispatchEvent(new CustomEvent(type, { det
 
 export const showFilesAgain = () => tell("files");
 
-export function markSaved() {
-  state.saved = JSON.stringify(command());
+/** @param {"result" | "election"} what */
+export function markSaved(what) {
+  state.saved[what] = JSON.stringify(command());
 }
 
-export const hasUnsavedWork = () => used("votes").length > 0 && used("result").length === 0 && state.saved !== JSON.stringify(command());
+/** @param {"result" | "election"} what */
+export const isSaved = what => state.saved[what] === JSON.stringify(command());
+
+/** Only the election folder keeps the user's answers. A result does not. */
+export function hasUnsavedWork() {
+  const { votes, options } = command();
+  const isUnchanged = storedElection() && votes.length === 1 && options.length === 0;
+  return votes.length > 0 && used("result").length === 0 && !isUnchanged && !isSaved("election");
+}
 
 let turn = 0;
 
@@ -54,10 +64,22 @@ export const isOfAnotherKind = result => holds(result, "audit.json") || (holds(r
 function nextRequest() {
   const [[result], stored] = [used("result"), storedElection()];
   if (result && !isOfAnotherKind(result)) return ["verifying", { to: "verify", result: result.members.map(sentFile), election: stored ? sent(stored) : null }];
-  if (result || used("votes").length === 0 || contestedUse()) return ["starting", { to: "list" }];
+  if (result || used("votes").length === 0 || contestedUse() || possibleRunoffs().length > 0) return ["starting", { to: "list" }];
   return ["counting", { to: lackingFields().length > 0 ? "read" : "certify", command: command() }];
 }
 
+/** Takes a file of votes that the stored election does not count out of its folder, to ask about it. @param {Refusal} error */
+function separateUncounted({ text }) {
+  // The program's message names the file in a line for election.toml, which is the same in every language.
+  const folder = storedElection();
+  const member = folder?.members.find(({ name }) => text.en.includes(`ignore = ["${name}"]`) && !name.endsWith("record.json"));
+  if (!folder || !member) return false;
+  folder.members = folder.members.filter(other => other !== member);
+  election.items.push({ name: `${folder.name}/${member.name}`, isFolder: false, members: [member], use: "votes", mayBeRunoff: true });
+  return true;
+}
+
+/** @returns {Promise<void>} */
 export async function recount() {
   state.reply = undefined;
   tell("stale");
@@ -70,7 +92,15 @@ export async function recount() {
   }
   const reply = await perform(...nextRequest());
   if (!reply) return;
-  state.reply = reply;
+  if (reply.error && used("result").length === 0 && separateUncounted(reply.error)) return filesChanged([]);
+  const readsSeats = election.fields.rule === "party-list" && (reply.reading?.tables ?? reply.tables ?? []).some(({ columns }) => columns.some(({ role }) => role === "seats"));
+  if (readsSeats !== election.readsSeats) {
+    election.readsSeats = readsSeats;
+    if (readsSeats) delete election.fields.seats;
+    tell("files");
+  }
+  // One number of seats for all constituencies would give a wrong result.
+  state.reply = seatColumns(reply) ? { ...reply, result: undefined } : reply;
   tell("reply");
 }
 
@@ -82,6 +112,7 @@ export function unusedItems() {
 
 /** @param {string[]} uses */
 function filesChanged(uses) {
+  if (election.items.length === 0 && election.isExample) reset();
   if (forgetAnswers(uses)) state.notices.push(() => words().answersForgotten);
   tell("files");
   return recount();
@@ -92,7 +123,7 @@ async function unpacked(item) {
   if (item.isFolder || !/\.zip$/i.test(item.name)) return [item];
   const reply = await perform("unpacking", { to: "unpack", archive: sentFile(item.members[0]) }, item.members);
   if (reply && !reply.error && !reply.stop) return reply.made.length > 0 ? itemsOf(reply.made, item.use) : [item];
-  state.notices.push(() => words().notUnpacked(item.name));
+  state.notices.push(() => words().notUnpacked(item));
   return [];
 }
 
@@ -122,13 +153,17 @@ export async function addFiles(members, use) {
   const added = [];
   for (const item of itemsOf(members, use)) added.push(...await unpacked(item));
   for (const item of added) item.part = await partOf(item);
+  if (election.isExample && use === "votes" && added.length > 0) {
+    reset();
+    state.notices.push(() => words().exampleReplaced);
+  }
   await useParts(added, use);
   // A file that is dropped again keeps its use, unless it may be the first round beside a runoff of the same name.
   for (const item of added.filter(one => one.use === "votes" && used("votes").length > 0)) {
     item.use = election.items.find(old => old.name === item.name && old.part === item.part)?.use ?? item.use;
   }
   const isReplaced = (/** @type {Item} */ old) => added.some(item => item.use === old.use && ((item.name === old.name && item.part === old.part) || item.use === "result"));
-  for (const { name } of election.items.filter(isReplaced)) state.notices.push(() => words().replaced(name));
+  for (const { name } of election.items.filter(isReplaced)) state.notices.push(() => words().replaced({ name }));
   election.items = election.items.filter(old => !isReplaced(old));
   for (const item of added) {
     // Both rounds often lie in files of one name, in two folders.
@@ -136,6 +171,8 @@ export async function addFiles(members, use) {
     for (let folder = 2; election.items.some(other => other.name === item.name); folder += 1) item.name = `${folder}/${name}`;
     election.items.push(item);
   }
+  const stored = storedElection();
+  for (const item of stored && added.includes(stored) ? election.items : added) item.mayBeRunoff = !!stored && item !== stored && !item.part;
   await filesChanged(added.map(item => item.use));
 }
 
@@ -156,7 +193,7 @@ export async function addDropped(listed) {
 export function setUse(item, use) {
   const uses = [item.use, use ?? item.use];
   state.notices = [];
-  if (use) item.use = use;
+  if (use) Object.assign(item, { use, mayBeRunoff: false });
   else election.items = election.items.filter(other => other !== item);
   return filesChanged(uses);
 }
@@ -213,6 +250,15 @@ export function setCorrections(corrections) {
   return recount();
 }
 
+/** Takes back one correction. The next one of the same figure then starts from this one's old value. @param {Correction} undone */
+export function undoCorrection(undone) {
+  const all = election.corrections;
+  const keys = /** @type {const} */ (["contest", "constituency", "station", "figure"]);
+  const next = all.slice(all.indexOf(undone) + 1).find(other => keys.every(key => other[key] === undone[key]) && typeof other.old === "number");
+  const rebased = all.map(one => one === next ? { ...one, old: undone.old } : one);
+  return setCorrections(rebased.filter(one => one !== undone && one.old !== one.new));
+}
+
 /** @type {Record<string, { fields: Record<string, string>, files: Record<string, string> }>} */
 export const EXAMPLES = {
   president: { fields: { date: "1999-01-10", "second-date": "1999-01-24" }, files: { ballots: "votes", second: "second-round" } },
@@ -220,14 +266,17 @@ export const EXAMPLES = {
   senate: { fields: { date: "1999-09-17", "second-date": "1999-09-17" }, files: { ballots: "votes", second: "second-round", electors: "voters" } },
 };
 
+const reset = () => Object.assign(election, { items: [], fields: {}, choices: [], corrections: [], isExample: false });
+
 /** Begins anew, with nothing or with the files that `saylau example` writes. @param {string} [kind] */
 export async function begin(kind) {
   const items = await Promise.all(Object.entries(kind ? EXAMPLES[kind].files : {}).map(async ([file, use]) => {
     const name = `${kind}/${file}.csv`;
     return { name, isFolder: false, members: [{ name, blob: new Blob([await embedded(name)]) }], use };
   }));
-  Object.assign(election, { items, fields: kind ? { kind, ...EXAMPLES[kind].fields } : {}, choices: [], corrections: [] });
-  markSaved();
+  reset();
+  if (kind) Object.assign(election, { items, fields: { kind, ...EXAMPLES[kind].fields }, isExample: true });
+  markSaved("election");
   state.notices = [];
   await filesChanged([]);
 }

@@ -37,7 +37,7 @@ function roleView(table, column) {
   const called = (/** @type {string} */ one) => one ? labelOf(w.roles, one) : w.automatic;
   const select = menu(usual.map(one => [one, called(one)]), role, one => giveRole(table, column, one), {
     id: `role-${table.number}-${column.position}`,
-    "aria-label": w.roleOf(column.header || `${column.position}`) + (isGuessed ? `, ${w.guessed}` : ""),
+    "aria-label": w.roleOf({ column: column.header || `${column.position}` }) + (isGuessed ? `, ${w.guessed}` : ""),
   });
   // `count` is another name of `votes`.
   const others = ["", ...state.lists.roles].filter(one => one !== "count" && !usual.includes(one));
@@ -77,7 +77,7 @@ export function tableView(table, spots, most = COLUMNS) {
         h("tr", {}, h("td"), columns.map(column => roleView(table, column))),
         h("tr", {}, h("td"), columns.map(({ header, position }) => h("th", { scope: "col", title: header }, h("div", {}, h("small", {}, `${position}`), header))))),
       h("tbody", {}, table.rows.map(row => rowView(table, row, columns, spots.filter(spot => spot.row === row)))))),
-    columns.length < table.columns.length && button(w.allColumns(table.columns.length), () => {
+    columns.length < table.columns.length && button(w.allColumns({ count: table.columns.length }), () => {
       view.replaceWith(tableView(table, spots, Infinity));
       document.getElementById(`role-${number}-${table.columns[most].position}`)?.focus();
     }, { class: "quiet" }));

@@ -34,6 +34,12 @@ const numberIn = cell => /^\d[\d\s,.']*$/.test(cell ?? "") ? Number(cell?.replac
 /** @param {string} path */
 const baseName = path => path.slice(path.lastIndexOf("/") + 1);
 
+/** The text of the cell that a finding reports as not a whole number, if it can be corrected. @param {Finding} finding */
+export function unreadableText({ code, contest, station, values }) {
+  const isCorrectable = ["votes-not-a-number", "votes-written-otherwise", "votes-too-large"].includes(code) && contest && station && !addsUp();
+  return isCorrectable ? `${values?.cell?.text ?? ""}` : "";
+}
+
 /** The rows that a finding is about, with the cells that it names. @param {Finding} finding @param {Table[]} tables @returns {Spot[]} */
 export function spotsOf({ place, station, values }, tables) {
   const said = (/** @type {string} */ key) => Object.values(values?.[key] ?? {})[0];
@@ -49,8 +55,8 @@ export function spotsOf({ place, station, values }, tables) {
 }
 
 /** @param {Protocol} protocol @param {Correction} correction */
-export const isOfProtocol = ({ contest, station }, correction) =>
-  correction.contest === contest.id && correction.constituency === station.constituency && correction.station === station.id;
+const isOfProtocol = ({ contest, station }, correction) =>
+  correction.contest === contest.id && ["", station.constituency].includes(correction.constituency) && correction.station === station.id;
 
 /** The counted stations of this name, or all of them. A ranked count has no figures to correct, and a lower commission corrects its own. @param {string} [name] @returns {Protocol[]} */
 export const protocolsOf = name => (state.reply?.contests ?? []).filter(({ ranked }) => !ranked && !addsUp())
@@ -60,7 +66,7 @@ export const protocolsOf = name => (state.reply?.contests ?? []).filter(({ ranke
 export function figuresOf(protocol) {
   const { contest, station } = protocol;
   const options = contest.papers.find(({ constituency }) => constituency === station.constituency)?.options ?? [];
-  const changes = election.corrections.filter(one => isOfProtocol(protocol, one)).flatMap(one => one.changes);
+  const changes = election.corrections.filter(one => isOfProtocol(protocol, one));
   return [
     ...station.accounts.map(([id, value]) => ({ id, name: labelOf(words().roles, id), value, isVote: false })),
     ...options.map(({ id, name }, at) => ({ id, name: name[language()], value: station.votes[at], isVote: true })),
@@ -69,7 +75,7 @@ export function figuresOf(protocol) {
 
 /** The figure that a cell holds: it has the cell's number, and its name if several have. @param {Figure[]} figures @param {Row} row @param {Column} column */
 export function figureAt(figures, { cells }, { position, header, role }) {
-  const equal = figures.filter(({ id, written, isVote }) => written === numberIn(cells[position - 1]) && (role === "votes" || role === (isVote ? "option" : id)));
+  const equal = figures.filter(({ id, written, isVote }) => [numberIn(cells[position - 1]), cells[position - 1]].includes(written) && (role === "votes" || role === (isVote ? "option" : id)));
   return equal.length === 1 ? equal[0] : equal.find(({ name }) => [header, ...cells].some(text => isSameText(text, name)));
 }
 

@@ -1,5 +1,10 @@
 // What the page and the worker say to each other. `src/request.rs` and `src/reply.rs` are the other side.
 
+declare module "*.ftl" {
+  const source: string;
+  export default source;
+}
+
 type Language = "kk" | "ru" | "en";
 type Worded<T = string> = Record<Language, T>;
 
@@ -70,8 +75,8 @@ interface Reply {
 interface ToWorker { module: WebAssembly.Module; asked: Asked; files: Map<number, Member> }
 type FromWorker = { reply: Reply } | { progress: number };
 
-/** A file or a folder that a person gave. `use` is the option that names it, or `votes`, `key` or `result`. The result of a lower commission has its `part`. */
-interface Item { name: string; isFolder: boolean; members: Member[]; use: string; part?: string }
+/** A file or a folder that a person gave. `use` is the option that names it, or `votes`, `key` or `result`. The result of a lower commission has its `part`. `mayBeRunoff` stops the count until the user says which round the file is of. */
+interface Item { name: string; isFolder: boolean; members: Member[]; use: string; part?: string; mayBeRunoff?: boolean }
 
 /** What a person chose in the second step. `meaning` is the program's word for it, where it was the answer to a question. */
 interface Choice { columns?: { headers: string; areCounted: boolean }; options: Setting[]; meaning?: Worded; fate?: Fate }
@@ -88,10 +93,10 @@ interface Spot { table: Table; row: Row; column?: Column }
 interface Protocol { contest: Contest; station: Station }
 
 /** A line of a protocol: its `value` as it is counted, and as it was `written` before the page corrected it. */
-interface Figure { id: string; name: string; isVote: boolean; value: number; written: number }
+interface Figure { id: string; name: string; isVote: boolean; value: number; written: number | string }
 
-/** The figures of one station that somebody corrected at once. */
+/** A correction of one figure. `old` is a text if the cell is not a whole number. */
 interface Correction {
   date: string; author: string; reason: string; contest: string; constituency: string; station: string;
-  changes: { figure: string; name: string; old: number; new: number }[];
+  figure: string; name: string; old: number | string; new: number;
 }

@@ -1,4 +1,5 @@
 // What the checks of a dropped result found. Nothing of that result is opened as a page: it may be anybody's.
+import { withControls } from "./advice.js";
 import { fill, h, heading } from "./dom.js";
 import { storedElection, used } from "./election.js";
 import { messageView, stopView } from "./reading.js";
@@ -25,7 +26,7 @@ function verificationBody(result) {
     passed && !storedElection() && h("div", { class: "card" }, h("p", {}, w.addElection)),
     passed && provisional && h("div", { class: "card warn" }, h("p", {}, w.isProvisional)),
     passed && unusedView(),
-    h("pre", { class: "checks" }, text[language()].trim()),
+    h("pre", { class: "checks" }, withControls(text[language()].trim())),
     passed && h("p", { class: "aside" }, w.compareDigest),
   ];
 }

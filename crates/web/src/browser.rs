@@ -1,4 +1,4 @@
-//! The calls between this module and `page/worker.js`. They are few enough to need no generator of bindings, and so no tool beside Cargo.
+//! The foreign function interface to `page/worker.js`. It is small enough to need no binding generator.
 
 #![allow(unsafe_code, reason = "a module cannot import or export a function without it")]
 
@@ -8,16 +8,17 @@ use std::{io, panic};
 
 use crate::{Host, Session};
 
-// SAFETY, for every call below: the worker touches no memory but the `length` bytes at `at`, writes only where that is `*mut`, and keeps no pointer.
+// SAFETY, for every call below: the worker accesses only the `length` bytes at `data`, writes only through `*mut`,
+// and does not keep the pointer.
 #[link(wasm_import_module = "worker")]
 unsafe extern "C" {
-    fn take_request(at: *mut u8, length: usize);
-    fn give_reply(at: *const u8, length: usize);
-    fn give_panic(at: *const u8, length: usize);
-    /// Negative where the file cannot be read.
-    fn read_file(file: u32, offset: u64, at: *mut u8, length: usize) -> isize;
-    fn write_file(at: *const u8, length: usize);
-    fn finish_file(at: *const u8, length: usize);
+    fn take_request(data: *mut u8, length: usize);
+    fn give_reply(data: *const u8, length: usize);
+    fn give_panic(data: *const u8, length: usize);
+    /// Returns the number of bytes read, or a negative number on failure.
+    fn read_file(file: u32, offset: u64, data: *mut u8, length: usize) -> isize;
+    fn write_file(data: *const u8, length: usize);
+    fn finish_file(data: *const u8, length: usize);
 }
 
 struct Worker;
@@ -39,7 +40,7 @@ impl Host for Worker {
 
 thread_local! {
     static SESSION: RefCell<Session> = {
-        // A panic ends as a trap that says nothing, so its words go out before.
+        // A panic becomes a trap without a message, so send the message first.
         panic::set_hook(Box::new(|panic| {
             let text = panic.to_string();
             unsafe { give_panic(text.as_ptr(), text.len()) }
@@ -48,11 +49,11 @@ thread_local! {
     };
 }
 
-/// Answers the request of so many bytes that the worker holds.
+/// Handles the worker's pending request, which is `length` bytes long.
 #[unsafe(no_mangle)]
 extern "C" fn serve(length: usize) {
     let mut request = vec![0; length];
     unsafe { take_request(request.as_mut_ptr(), request.len()) };
-    let reply = SESSION.with_borrow_mut(|session| session.answer(&request));
+    let reply = SESSION.with_borrow_mut(|session| session.handle(&request));
     unsafe { give_reply(reply.as_ptr(), reply.len()) }
 }

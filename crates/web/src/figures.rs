@@ -1,4 +1,4 @@
-//! The figures of each station as they were counted. A correction names one of these, whatever the shape of its file.
+//! Serialises each station's counted figures, which the page needs for corrections.
 
 use std::collections::BTreeSet;
 
@@ -7,26 +7,30 @@ use saylau_tally::count::{Account, ContestCount, ContestSums, StationCount};
 use saylau_tally::election::{BallotOption, Constituency, Contest};
 use serde_json::{Value, json};
 
-use crate::reply::worded;
+use crate::reply::localised;
 
-/// So many stations of a contest are sent, which is more than Kazakhstan has, and beyond them those with a finding.
-const STATIONS: usize = 12_000;
+/// The number of stations sent per contest, which exceeds the number in Kazakhstan. Further stations are sent only if
+/// they have a finding.
+const MAX_STATIONS: usize = 12_000;
 
 pub(crate) fn contests(decided: &Decided) -> Value {
     let loaded = &decided.loaded;
-    let doubted: BTreeSet<_> =
-        loaded.findings.iter().filter_map(|finding| finding.station.as_ref()).take(STATIONS).collect();
+    let flagged: BTreeSet<_> =
+        loaded.findings.iter().filter_map(|finding| finding.station.as_ref()).take(MAX_STATIONS).collect();
     let contest = |(contest, count): (&Contest, &ContestCount)| {
-        let sent =
-            count.stations.iter().enumerate().filter(|(at, one)| *at < STATIONS || doubted.contains(&one.station));
+        let sent = count
+            .stations
+            .iter()
+            .enumerate()
+            .filter(|(index, count)| *index < MAX_STATIONS || flagged.contains(&count.station));
         let sums = count.sums().ok();
         json!({
             "id": contest.id,
-            "title": worded(|language| contest.title.get(language)),
+            "title": localised(|language| contest.title.get(language)),
             "runoff": contest.first_round().is_some(),
             "ranked": contest.ranked_reading().is_some(),
-            "papers": contest.constituencies.iter().map(|one| paper(one, sums.as_ref())).collect::<Value>(),
-            "stations": sent.map(|(_, one)| station(one)).collect::<Value>(),
+            "papers": contest.constituencies.iter().map(|constituency| paper(constituency, sums.as_ref())).collect::<Value>(),
+            "stations": sent.map(|(_, count)| station(count)).collect::<Value>(),
         })
     };
     loaded.election.contests.iter().zip(&loaded.counts).map(contest).collect()
@@ -34,11 +38,11 @@ pub(crate) fn contests(decided: &Decided) -> Value {
 
 fn paper(paper: &Constituency, sums: Option<&ContestSums>) -> Value {
     let spoilt = sums.and_then(|sums| sums.constituencies.get(&paper.id)?.account(Account::Invalid));
-    let option = |one: &BallotOption| json!({ "id": one.id, "name": worded(|language| one.name.get(language)), "role": one.role });
+    let option = |option: &BallotOption| json!({ "id": option.id, "name": localised(|language| option.name.get(language)), "role": option.role });
     json!({ "constituency": paper.id, "spoilt": spoilt, "options": paper.options.iter().map(option).collect::<Value>() })
 }
 
-fn station(one: &StationCount) -> Value {
-    let accounts = one.count.accounts.iter().map(|(account, figure)| json!([account.name(), figure.sum]));
-    json!({ "id": one.station, "constituency": one.constituency, "votes": one.count.votes, "accounts": accounts.collect::<Value>() })
+fn station(station: &StationCount) -> Value {
+    let accounts = station.count.accounts.iter().map(|(account, figure)| json!([account.name(), figure.sum]));
+    json!({ "id": station.station, "constituency": station.constituency, "votes": station.count.votes, "accounts": accounts.collect::<Value>() })
 }

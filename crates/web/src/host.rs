@@ -1,23 +1,23 @@
-//! Whoever has the files: the worker of the page, or a test.
+//! File access, provided by the page's worker or by a test.
 
 use std::io;
 use std::sync::Arc;
 
 use saylau_sources::input::ReadAt;
 
-/// Reads the files that a person gave, and takes those that are made.
+/// Reads the user's input files and receives output files.
 pub trait Host: Send + Sync {
-    /// Reads the file of this number from `offset` on, and says how many bytes that were.
+    /// Reads from the input numbered `file`, starting at `offset`. Returns the number of bytes read.
     fn read(&self, file: u32, offset: u64, buffer: &mut [u8]) -> io::Result<usize>;
 
-    /// Adds bytes to the file that is being made.
+    /// Appends bytes to the current output file.
     fn write(&self, bytes: &[u8]);
 
-    /// Ends that file, and gives it its name.
+    /// Closes the current output file and names it.
     fn finish(&self, name: &str);
 }
 
-/// A file of the host.
+/// An input file of the host.
 pub(crate) struct Source {
     pub host: Arc<dyn Host>,
     pub number: u32,
@@ -34,7 +34,7 @@ impl ReadAt for Source {
     }
 }
 
-/// The file that is being made.
+/// A writer for the host's current output file.
 pub(crate) struct Sink<'h>(pub &'h dyn Host);
 
 impl io::Write for Sink<'_> {

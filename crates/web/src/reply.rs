@@ -1,4 +1,4 @@
-//! What the page is told. Words come in all languages at once, so that a change of language counts nothing again.
+//! Builds the JSON replies. Each text is sent in all languages, so that switching the language needs no recount.
 
 use saylau_ingest::import::{ColumnReading, ImportError, Role, RowReading, Shape, TableReading};
 use saylau_job::{Answer, BallotPaper, ElectionResult, Error, Finding, Question, Reading, Verification};
@@ -8,13 +8,13 @@ use saylau_tally::text::Language;
 use saylau_tally::{Kind, Rule};
 use serde_json::{Value, json};
 
-/// So many findings are listed: a bad file may raise one in every row.
-const FINDINGS: usize = 30;
+/// The maximum number of findings in a reply. A bad file may have one in every row.
+const MAX_FINDINGS: usize = 30;
 
-/// A reading with fewer rows shows the whole table.
-const SHORT_TABLE: usize = 50;
+/// The number of rows in a preview. A shorter preview is the whole table.
+const PREVIEW_ROWS: usize = 50;
 
-pub(crate) fn worded<T: Into<Value>>(text: impl Fn(Language) -> T) -> Value {
+pub(crate) fn localised<T: Into<Value>>(text: impl Fn(Language) -> T) -> Value {
     Language::ALL.into_iter().map(|language| (language.code(), text(language))).collect()
 }
 
@@ -29,20 +29,20 @@ pub(crate) fn lists() -> Value {
 }
 
 pub(crate) fn reading(reading: &Reading) -> Value {
-    let paper = |one: &BallotPaper| {
+    let paper = |paper: &BallotPaper| {
         json!({
-            "contest": one.contest(),
-            "constituency": one.constituency(),
-            "title": worded(|language| one.title(language)),
-            "place": worded(|language| one.place(language)),
-            "votes": worded(|language| json!(one.votes(language))),
+            "contest": paper.contest(),
+            "constituency": paper.constituency(),
+            "title": localised(|language| paper.title(language)),
+            "place": localised(|language| paper.place(language)),
+            "votes": localised(|language| json!(paper.votes(language))),
         })
     };
     json!({
         "tables": tables(reading.tables()),
-                "papers": reading.ballot_papers().iter().map(paper).collect::<Value>(),
+        "papers": reading.ballot_papers().iter().map(paper).collect::<Value>(),
         "looseEnds": reading.loose_ends().iter().map(finding).collect::<Value>(),
-        "lines": worded(|language| reading.in_short().iter().map(|line| line.get(language)).collect::<Vec<_>>().join("\n")),
+        "lines": localised(|language| reading.in_short().iter().map(|line| line.get(language)).collect::<Vec<_>>().join("\n")),
         "namesVoters": reading.names_voters(),
     })
 }
@@ -54,22 +54,22 @@ pub(crate) fn tables(all: &[TableReading]) -> Value {
 fn table(table: &TableReading) -> Value {
     let (file, columns) = (table.files.first(), &table.columns);
     let has_gap = table.rows.windows(2).any(|pair| pair[1].line > pair[0].line + 1);
-    let is_cut = table.files.len() > 1 || table.rows.len() >= SHORT_TABLE || has_gap;
-    let column = |one: &ColumnReading| {
-        let role = one.role.map_or(if table.shape.is_some() { "none" } else { "" }, Role::name);
-        json!({ "position": one.position, "header": one.header, "role": role, "guessed": one.is_inferred })
+    let is_truncated = table.files.len() > 1 || table.rows.len() >= PREVIEW_ROWS || has_gap;
+    let column = |column: &ColumnReading| {
+        let role = column.role.map_or(if table.shape.is_some() { "none" } else { "" }, Role::name);
+        json!({ "position": column.position, "header": column.header, "role": role, "guessed": column.is_inferred })
     };
-    let row = |one: &RowReading| {
-        let names = columns.iter().zip(&one.cells).filter(|(column, _)| column.role == Some(Role::Station));
+    let row = |row: &RowReading| {
+        let names = columns.iter().zip(&row.cells).filter(|(column, _)| column.role == Some(Role::Station));
         let station = names.map(|(_, cell)| cell.as_str()).collect::<Vec<_>>().join("/");
-        json!({ "file": file, "line": one.line, "takenFor": one.taken_for, "station": station, "cells": one.cells })
+        json!({ "file": file, "line": row.line, "takenFor": row.taken_for, "station": station, "cells": row.cells })
     };
     json!({
         "files": table.files,
         "sheet": table.sheet,
         "sheets": table.sheets,
         "areTotals": matches!(table.shape, Some(Shape::Long | Shape::Wide)),
-        "isCut": is_cut,
+        "isCut": is_truncated,
         "isTurned": table.is_turned,
         "columns": columns.iter().map(column).collect::<Value>(),
         "rows": table.rows.iter().map(row).collect::<Value>(),
@@ -80,35 +80,35 @@ pub(crate) fn result(result: &ElectionResult) -> Value {
     let (record, findings) = (result.documents().record(), result.findings());
     json!({
         "id": record.election.id.as_str(),
-        "headline": worded(|language| result.headline(language)),
+        "headline": localised(|language| result.headline(language)),
         "sha256": result.documents().record_sha256(),
         "provisional": record.provisional,
         "warnings": warnings(&findings),
-        "basis": findings.iter().find(|one| one.code() == "rests-on").map(finding),
+        "basis": findings.iter().find(|finding| finding.code() == "rests-on").map(finding),
     })
 }
 
 pub(crate) fn error(error: &Error) -> Value {
-    let answer = |one: &Answer| json!({ "options": one.options().collect::<Vec<_>>(), "meaning": worded(|language| one.meaning(language)), "complete": one.is_complete() });
-    let asked = error.cause().downcast_ref().map_or_default(ImportError::questions);
-    let advice = asked.iter().flat_map(|question| &question.answers).filter(|answer| answer.arguments.is_empty());
+    let answer = |answer: &Answer| json!({ "options": answer.options().collect::<Vec<_>>(), "meaning": localised(|language| answer.meaning(language)), "complete": answer.is_complete() });
+    let questions = error.cause().downcast_ref().map_or_default(ImportError::questions);
+    let advice = questions.iter().flat_map(|question| &question.answers).filter(|answer| answer.arguments.is_empty());
     let further: Vec<_> = advice.map(|answer| &answer.meaning).collect();
-    let question = |one: &Question| json!({ "text": worded(|language| one.text(language)), "choose": one.choose(), "answers": one.answers().iter().map(answer).collect::<Value>() });
+    let question = |question: &Question| json!({ "text": localised(|language| question.text(language)), "choose": question.choose(), "answers": question.answers().iter().map(answer).collect::<Value>() });
     json!({
-        "text": worded(|language| error.text(language)),
+        "text": localised(|language| error.text(language)),
         "input": error.cause().downcast_ref().map(input_error),
-        "further": worded(|language| further.iter().map(|line| line.get(language)).collect::<Vec<_>>().join("\n")),
+        "further": localised(|language| further.iter().map(|line| line.get(language)).collect::<Vec<_>>().join("\n")),
         "undecided": error.is_undecided(),
         "questions": error.questions().iter().map(question).collect::<Value>(),
         "warnings": warnings(error.findings()),
     })
 }
 
-/// The parts of an error in a file, which its text lays out for a terminal.
+/// Returns the fields of an input error, because its full text is formatted for a terminal.
 fn input_error(error: &InputError) -> Value {
     json!({
-        "text": worded(|language| error.message_in(language)),
-        "help": worded(|language| error.help_in(language).unwrap_or_default()),
+        "text": localised(|language| error.message_in(language)),
+        "help": localised(|language| error.help_in(language).unwrap_or_default()),
         "file": error.file(),
         "line": error.line(),
         "written": error.text(),
@@ -121,25 +121,25 @@ pub(crate) fn verification(verification: &Verification) -> Value {
         "passed": verification.passed(),
         "provisional": verification.is_provisional(),
         "sha256": verification.record_sha256(),
-        "text": worded(|language| verification.text(language)),
+        "text": localised(|language| verification.text(language)),
     })
 }
 
 fn warnings(findings: &[Finding]) -> Value {
-    let all = findings.iter().filter(|one| one.is_warning());
-    json!({ "count": all.clone().count(), "first": all.take(FINDINGS).map(finding).collect::<Value>() })
+    let all = findings.iter().filter(|finding| finding.is_warning());
+    json!({ "count": all.clone().count(), "first": all.take(MAX_FINDINGS).map(finding).collect::<Value>() })
 }
 
-fn finding(one: &Finding) -> Value {
+fn finding(finding: &Finding) -> Value {
     json!({
-        "text": worded(|language| one.text(language)),
-        "help": worded(|language| one.help(language)),
-        "code": one.code(),
-        "place": one.place(),
-        "contest": one.of_count().map(|one| &one.contest),
-        "station": one.of_count().map(|one| &one.station),
-        "values": one.of_count().map(|one| &one.values),
-        "warning": one.is_warning(),
-        "blocking": one.is_blocking(),
+        "text": localised(|language| finding.text(language)),
+        "help": localised(|language| finding.help(language)),
+        "code": finding.code(),
+        "place": finding.place(),
+        "contest": finding.of_count().map(|finding| &finding.contest),
+        "station": finding.of_count().map(|finding| &finding.station),
+        "values": finding.of_count().map(|finding| &finding.values),
+        "warning": finding.is_warning(),
+        "blocking": finding.is_blocking(),
     })
 }

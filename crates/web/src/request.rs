@@ -1,4 +1,4 @@
-//! What the page asks for. `page/types.d.ts` has the same for its side.
+//! The page's JSON requests. `page/types.d.ts` declares the same types.
 
 use std::sync::Arc;
 
@@ -9,11 +9,11 @@ use serde::Deserialize;
 
 use crate::host::{Host, Source};
 
-/// Each names its election in full, because a worker that is cancelled forgets everything.
+/// A request. Each describes its election in full, because cancelling a worker discards its state.
 #[derive(Deserialize)]
 #[serde(tag = "to", rename_all = "kebab-case")]
 pub(crate) enum Request {
-    /// The kinds, rules and roles that there are.
+    /// Lists the supported kinds of election, rules and column roles.
     List,
     Read {
         command: Command,
@@ -33,7 +33,7 @@ pub(crate) enum Request {
         command: Command,
         folder: String,
     },
-    /// Texts with their names as one ZIP file, which is what a workbook is.
+    /// Packs named texts into a ZIP file, such as a workbook.
     PackTexts {
         name: String,
         texts: Vec<(String, String)>,
@@ -43,22 +43,22 @@ pub(crate) enum Request {
     },
     Verify {
         result: Vec<File>,
-        election: Option<Given>,
+        election: Option<Upload>,
     },
 }
 
-/// The arguments of `saylau certify`. The page shows them, so that the command gives what the page gave.
+/// The arguments of `saylau certify`. The page displays them so that users can reproduce the result.
 #[derive(Clone, PartialEq, Deserialize)]
 pub(crate) struct Command {
-    votes: Vec<Given>,
-    /// The files that options name.
-    attached: Vec<Given>,
+    votes: Vec<Upload>,
+    /// The files that options refer to.
+    attached: Vec<Upload>,
     options: Vec<(String, String)>,
 }
 
 #[derive(Clone, PartialEq, Deserialize)]
 #[serde(untagged)]
-pub(crate) enum Given {
+pub(crate) enum Upload {
     File(File),
     Folder { name: String, files: Vec<File> },
 }
@@ -72,13 +72,13 @@ pub(crate) struct File {
 
 impl Command {
     pub(crate) fn election(&self, host: &Arc<dyn Host>) -> Election {
-        let election = self.votes.iter().map(|given| given.input(host)).fold(Election::default(), Election::ballots);
-        let election = self.attached.iter().map(|given| given.input(host)).fold(election, Election::attach);
+        let election = self.votes.iter().map(|upload| upload.input(host)).fold(Election::default(), Election::ballots);
+        let election = self.attached.iter().map(|upload| upload.input(host)).fold(election, Election::attach);
         self.options.iter().fold(election, |election, (name, value)| election.option(name, value))
     }
 }
 
-impl Given {
+impl Upload {
     pub(crate) fn input(&self, host: &Arc<dyn Host>) -> Input {
         match self {
             Self::File(file) => Input::ranges(&file.name, file.source(host)),
@@ -100,7 +100,7 @@ impl File {
     }
 }
 
-/// The language of a code; else Kazakh, the state language.
+/// Parses a language code, defaulting to Kazakh, the state language.
 pub(crate) fn language(code: &str) -> Language {
     Language::ALL.into_iter().find(|language| language.code() == code).unwrap_or(Language::Kazakh)
 }

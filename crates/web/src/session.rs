@@ -1,4 +1,4 @@
-//! Answers the requests of one page.
+//! Handles the page's requests.
 
 use std::io;
 use std::sync::Arc;
@@ -9,30 +9,30 @@ use saylau_sources::folder::cannot_read;
 use saylau_sources::input::{ReadAt, Store};
 use serde_json::{Value, json};
 
-use crate::request::{self, Command, File, Given, Request};
+use crate::request::{self, Command, File, Request, Upload};
 use crate::{Host, archive, figures, reply};
 
-/// What lives as long as a worker does.
+/// The state of one worker.
 pub struct Session {
     host: Arc<dyn Host>,
-    /// The latest result, so that printing and saving it count nothing again.
+    /// The latest result, cached so that printing or saving it needs no recount.
     latest: Option<(Command, ElectionResult)>,
 }
 
 impl Session {
-    /// A session with the files of this host.
+    /// Creates a session that accesses files through `host`.
     pub fn new(host: Arc<dyn Host>) -> Self {
         Self { host, latest: None }
     }
 
-    /// The reply to a request, both as JSON. Whatever goes wrong is its `error`.
-    pub fn answer(&mut self, request: &[u8]) -> String {
+    /// Handles a JSON request and returns the JSON reply. A failure is reported in the reply's `error` field.
+    pub fn handle(&mut self, request: &[u8]) -> String {
         let request = serde_json::from_slice(request).map_err(|error| Message::same(error.to_string()).into());
-        let reply = request.and_then(|request| self.serve(request));
+        let reply = request.and_then(|request| self.dispatch(request));
         reply.unwrap_or_else(|error| json!({ "error": reply::error(&error) })).to_string()
     }
 
-    fn serve(&mut self, request: Request) -> Result<Value, Error> {
+    fn dispatch(&mut self, request: Request) -> Result<Value, Error> {
         let host = Arc::clone(&self.host);
         match request {
             Request::List => return Ok(json!({ "lists": reply::lists() })),
@@ -48,27 +48,28 @@ impl Session {
             }
             Request::PackResult { command, folder } => {
                 let files = self.result(&command)?.documents().files();
-                let held = files.iter().map(|(name, bytes)| (name.into(), Arc::new(bytes.clone()) as Arc<dyn ReadAt>));
-                let store = Store::new(held, false);
+                let sources =
+                    files.iter().map(|(name, bytes)| (name.into(), Arc::new(bytes.clone()) as Arc<dyn ReadAt>));
+                let store = Store::new(sources, false);
                 let files: Vec<_> = files.iter().map(|(name, _)| (store.at(name), (*name).to_owned())).collect();
-                archive::pack(&*host, &folder, &files, false).map_err(unreadable(&folder))?;
+                archive::pack(&*host, &folder, &files, false).map_err(read_error(&folder))?;
             }
             Request::PackElection { command, folder } => {
                 let result = self.result(&command)?;
                 let (files, is_private) = (result.election_paths()?, result.reading().names_voters());
-                archive::pack(&*host, &folder, &files, is_private).map_err(unreadable(&folder))?;
+                archive::pack(&*host, &folder, &files, is_private).map_err(read_error(&folder))?;
             }
             Request::PackTexts { name, texts } => {
-                archive::pack_texts(&*host, &name, &texts).map_err(unreadable(&name))?;
+                archive::pack_texts(&*host, &name, &texts).map_err(read_error(&name))?;
             }
             Request::Unpack { archive } => {
-                archive::unpack(&*host, &archive.path(&host)).map_err(unreadable(&archive.name))?;
+                archive::unpack(&*host, &archive.path(&host)).map_err(read_error(&archive.name))?;
             }
         }
         Ok(json!({}))
     }
 
-    /// The figures come with a refusal too: that is when they need correcting.
+    /// Certifies an election. The reply has the figures even if certification fails, so that they can be corrected.
     fn certify(&mut self, command: &Command) -> Value {
         self.latest = None;
         let counted = command.election(&self.host).count();
@@ -89,15 +90,15 @@ impl Session {
     }
 
     fn result(&mut self, command: &Command) -> Result<&ElectionResult, Error> {
-        let kept = self.latest.take().filter(|(latest, _)| latest == command);
-        let latest = match kept {
-            Some(kept) => kept,
+        let cached = self.latest.take().filter(|(latest, _)| latest == command);
+        let latest = match cached {
+            Some(cached) => cached,
             None => (command.clone(), command.election(&self.host).certify()?),
         };
         Ok(&self.latest.insert(latest).1)
     }
 
-    /// An error has the first rows too, and as much of the reading as there is: a person corrects it there.
+    /// Adds a preview of the tables to a reply that has none, so that the user can correct how they are read.
     fn with_tables(&self, command: &Command, reply: Result<Value, Error>) -> Value {
         let mut reply = reply.unwrap_or_else(
             |error| json!({ "error": reply::error(&error), "reading": error.reading().map(reply::reading) }),
@@ -109,8 +110,8 @@ impl Session {
         reply
     }
 
-    fn verify(&self, result: &[File], election: Option<&Given>) -> Result<Value, Error> {
-        let read = |file: &File| Ok((file.name.clone(), file.path(&self.host).read().map_err(unreadable(&file.name))?));
+    fn verify(&self, result: &[File], election: Option<&Upload>) -> Result<Value, Error> {
+        let read = |file: &File| Ok((file.name.clone(), file.path(&self.host).read().map_err(read_error(&file.name))?));
         let files = result.iter().map(read).collect::<Result<Files, Error>>()?;
         let verification = match election {
             Some(election) => verify_with_inputs(&files, &election.input(&self.host)),
@@ -120,6 +121,6 @@ impl Session {
     }
 }
 
-fn unreadable(name: &str) -> impl Fn(io::Error) -> Error {
+fn read_error(name: &str) -> impl Fn(io::Error) -> Error {
     move |error| cannot_read(name, &error).into()
 }
