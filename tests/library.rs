@@ -309,7 +309,7 @@ fn library_enforces_command_guards() {
     let of = || president().ballots(votes.clone());
     for (election, expected) in vec![
         (president(), "has no votes"),
-        (Election::stored(other()), "this is not a folder"),
+        (Election::stored(other()), "not a folder"),
         (of().voters(90), "100 ballots but only 90 voters"),
         (of().option("seats", 3), "does not use --seats"),
         (of().option("seats", "many"), "--seats does not accept “many”"),

@@ -223,7 +223,7 @@ fn import_records_a_lot() {
         serde_json::to_value(&import.read().unwrap().outcomes().unwrap()[0]).unwrap()["verdict"].take()
     };
     assert_eq!(verdict(&import), serde_json::json!({"tie": {"among": ["Elm", "Fir"], "places": 1}}));
-    assert_eq!(import.clone().lot("Ash").read().unwrap_err().message(), "the lot “Ash” answers no tie");
+    assert_eq!(import.clone().lot("Ash").read().unwrap_err().message(), "the lot “Ash” does not match any tie");
 
     let drawn = import.lot("fir");
     assert_eq!(verdict(&drawn), serde_json::json!({"runoff": ["Ash", "Fir"]}));

@@ -407,7 +407,7 @@ for (const [language, kind, areas, figures, expected] of [
 test("electors that the law asks for are taken from a column, and a row that stands twice is left out", async () => {
   await page.add(file("senate.csv", "region,A1,candidate,votes\nAkmola,150,Ash,61\nAkmola,150,Elm,27\nAktobe,210,Oak,83\nAktobe,210,Fir,44\n"));
   await page.fill({ kind: "senate", date: "1999-09-17" });
-  assert.match(await page.text(".question p"), /“A1” has figures, and no role/);
+  assert.match(await page.text(".question p"), /“A1” contains figures but has no role/);
   await page.set("#role-0-2", "on_list");
   assert.deepEqual((await sameAsTheCommand()).outcomes.flatMap(({ elected }) => elected), ["Ash", "Oak"]);
   await page.begin();

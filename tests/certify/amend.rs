@@ -132,7 +132,7 @@ fn lot_lapses_with_notice_when_tie_ends() {
     dir.expect_exit(2, "certify o-election --lot Ash --out q");
     dir.save("r.csv", recount(&["N,Ash,30,31"])).stdout(RECOUNT);
     dir.stdout("protocol p --lang en --out p.html");
-    assert!(dir.read("p.html").split("Annex 1").next().unwrap().contains("which fell to Elm, no longer holds"));
+    assert!(dir.read("p.html").split("Annex 1").next().unwrap().contains("which fell to Elm, no longer applies"));
     assert_eq!(dir.record_of("p")["decisions"][0]["chosen"], json!(["Oak"]));
 }
 
@@ -177,12 +177,12 @@ fn late_runoff_and_early_decision_warn() {
     dir.save("a.csv", KIMS).save("b.csv", "constituency,candidate,votes\n1,Ash,40\n1,Kim,50\n");
     for (day, warns) in [("2004-11-19", false), ("2004-11-20", true)] {
         dir.stdout(&format!("{MAJILIS} --second-round b.csv --second-date {day}"));
-        assert_eq!(dir.stdout("certify -q o-election --out o").contains("its term ended on 2004-11-19"), warns);
+        assert_eq!(dir.stdout("certify -q o-election --out o").contains("the deadline was 2004-11-19"), warns);
     }
     let dir = Workdir::new();
     for (day, warns) in [("2024-06-09", false), ("2024-06-08", true)] {
         dir.save("a.csv", "candidate,votes\nAsh,5\nElm,5\n").stdout(&format!("{CLUB} --lot Ash --decided-on {day}"));
-        assert_eq!(dir.stdout("certify -q o-election --out o").contains("before the vote of"), warns);
+        assert_eq!(dir.stdout("certify -q o-election --out o").contains("before the vote on"), warns);
     }
 }
 

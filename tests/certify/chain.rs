@@ -162,9 +162,9 @@ fn result_not_signed_by_published_commission_is_rejected() {
     let dir = two_districts();
     dir.assert_stops("A B", 2, "--lower-commissions FILE");
     dir.assert_stops(&format!("B {BOTH}"), 3, "below/B/2-B is the same as below/B/B");
-    dir.assert_stops(&format!("{BOTH} --kind senate"), 2, "no result is of this election");
+    dir.assert_stops(&format!("{BOTH} --kind senate"), 2, "none of the results belongs to this election");
     dir.assert_stops(&format!("{BOTH} --skip station=1"), 2, "remove this setting");
-    dir.assert_stops(&format!("B.csv {BOTH}"), 2, "B.csv: this is no result");
+    dir.assert_stops(&format!("B.csv {BOTH}"), 2, "B.csv: not a result");
     let signed_by_a = format!("--part B {}", dir.commission("lower", "A"));
     for (out, options, code, words) in [
         ("whole", "", 2, "--part NAME"),
@@ -173,7 +173,7 @@ fn result_not_signed_by_published_commission_is_rejected() {
             "unsigned",
             "--part B --commission lower/B.csv",
             3,
-            "Nobody of the commission signed the result below/B/unsigned",
+            "No member of the commission signed the result below/B/unsigned",
         ),
         ("others", &signed_by_a, 3, "below/B/others names another commission"),
     ] {
@@ -190,7 +190,7 @@ fn result_not_signed_by_published_commission_is_rejected() {
         dir.save(file, signed);
     }
     dir.sign_part("B1", &dir.read("B.csv"), "--kind president --date 2011-04-03");
-    dir.assert_stops("A B1 --lower-commissions lower", 3, "below/B/B1 was made by another definition");
+    dir.assert_stops("A B1 --lower-commissions lower", 3, "below/B/B1 uses a different election definition");
 }
 
 #[test]
@@ -200,7 +200,7 @@ fn replaced_or_conflicting_results_are_rejected() {
     dir.assert_stops(&format!("B1 {BOTH}"), 3, "B has two results, below/B/B and below/B/B1");
     dir.recount(1, "Ash", 400, 401);
     dir.stdout(&format!("certify A-election --corrections recount.csv {} --out A2", dir.commission("lower", "A")));
-    dir.assert_stops(BOTH, 2, "the commission of A has replaced this result; name A2 instead");
+    dir.assert_stops(BOTH, 2, "the commission of A has replaced this result; specify A2 instead");
     dir.recount(1, "Ash", 401, 403);
     dir.stdout(&format!("certify A-election --corrections recount.csv {} --out A3", dir.commission("lower", "A")));
     let last = outcome(&[("Ash", 773), ("Elm", 1300), ("Fir", 140)], "elected", &["Elm"]);
@@ -376,7 +376,7 @@ fn late_part_voids_lot_and_new_name_is_a_question() {
     dir.stdout(&format!("certify {BOTH} --accept part-missing --accept part-lacks-option --reason Late --lot Ash"));
     assert!(dir.certify_error("total-election C", 2).contains("Who is “Ashe”?"));
     let output = dir.output("certify total-election C --confirm name=Ashe --out all");
-    assert!(output.contains("no longer holds"), "{output}");
+    assert!(output.contains("no longer applies"), "{output}");
 }
 
 #[test]

@@ -380,10 +380,10 @@ fn wrong_argument_suggests_correct_one() {
     };
     check("council.csv", "`saylau tally council.csv`");
     check("tally councli.csv", "did you mean `council.csv`?");
-    check("tally council.csv --contest Mayor", "the files hold only one vote, and it has no name; leave out --contest");
+    check("tally council.csv --contest Mayor", "the files contain a single unnamed contest; remove --contest");
     check("certify nowhere --out there", "there is no such folder");
     fs::write(scratch.path().join("~$council.csv"), "Ann").unwrap();
-    check("tally ~$council.csv", "name the workbook: council.csv");
+    check("tally ~$council.csv", "specify the workbook: council.csv");
     check("verify council.csv", "council.csv is neither a result nor a proof; specify the folder");
     check("verify out/report.html", "`saylau verify out` checks the whole");
     fs::create_dir(scratch.path().join("town")).unwrap();

@@ -81,7 +81,7 @@ fn table_error_reports_line_and_writes_nothing() {
         ("A,chair,aigul.pub\nB,member,aigul.pub\n", ["members.csv:3", "also the key of A"]),
         ("A,chair,aigul\nB,member,bolat.pub\n", ["members.csv:2", "a private key"]),
         ("A,chair,aigul.pub\nB,member,lost.pub\n", ["members.csv:3", "cannot read the key lost.pub"]),
-        ("A,chair,aigul.pub\nB,member,\nD,member,\n", ["members.csv", "2 members must sign, and only 1 of 3"]),
+        ("A,chair,aigul.pub\nB,member,\nD,member,\n", ["members.csv", "2 members must sign, but only 1 of 3"]),
         ("A,,\nB,,\n", ["members.csv", "no column has the roles"]),
     ] {
         dir.save("members.csv", format!("name,role,key\n{rows}"));

@@ -88,11 +88,11 @@ fn must_sign_is_configurable_and_validated() {
     };
     assert_eq!(with_must_sign(2).unwrap().commission.unwrap().must_sign, 2);
     let error = with_must_sign(3).unwrap_err();
-    assert_eq!(error.message(), "3 members must sign, and only 2 of 3 have a key");
+    assert_eq!(error.message(), "3 members must sign, but only 2 of 3 have a key");
     // A decision requires a majority of all members (Law on Elections, Art. 20).
     for number in [0, 1, 4] {
         let error = with_must_sign(number).unwrap_err();
-        assert_eq!(error.message(), format!("`must_sign` cannot be {number} of 3 members"));
+        assert_eq!(error.message(), format!("`must_sign` cannot be {number} with 3 members"));
     }
 }
 
@@ -123,11 +123,11 @@ fn rejects_invalid_commission_with_location() {
         (
             commission(&[member("a", "chairperson", ED), member("b", "chairperson", P256)]),
             9,
-            "a commission has one chairperson",
+            "a commission can have only one chairperson",
         ),
-        (commission(&[member("A B", "member", ED)]), 4, "`A B` cannot be the identifier of a member"),
-        (commission(&[member(&long, "member", ED)]), 4, "cannot be the identifier of a member"),
-        (commission(&[member("../a", "member", ED)]), 4, "cannot be the identifier of a member"),
+        (commission(&[member("A B", "member", ED)]), 4, "`A B` is not a valid member identifier"),
+        (commission(&[member(&long, "member", ED)]), 4, "is not a valid member identifier"),
+        (commission(&[member("../a", "member", ED)]), 4, "is not a valid member identifier"),
         (commission(&[member("a", "boss", ED)]), 6, "`boss` is not a known value"),
     ];
     for (text, line, message) in cases {

@@ -89,8 +89,8 @@ fn missing_list_or_provisional_count_names_no_deputies() {
 #[test]
 fn ambiguous_candidate_table_is_rejected_with_line() {
     for (from, to, line, words) in [
-        ("Labour,2,Oak,\n", "", 7, "position 2 of this list is expected"),
-        ("Unity,3", "Unity,2", 4, "position 3 of this list is expected"),
+        ("Labour,2,Oak,\n", "", 7, "expected position 2 of this list"),
+        ("Unity,3", "Unity,2", 4, "expected position 3 of this list"),
         ("Unity,3", "Unit,3", 4, "“Unit” is not on the ballot paper"),
         ("Fir", "Ash", 4, "“Ash” is on this list twice"),
         ("Rush,", "Rush,yes", 10, "the order of the list decides"),

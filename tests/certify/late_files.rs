@@ -94,16 +94,16 @@ fn station_number_in_other_region_is_a_question() {
     dir.save("twice.csv", "region,station,Ash,Elm\nSouth,1,100,401\n");
     assert_contains(&dir.certify_error("first-election twice.csv", 2), "already counted");
     dir.save("north.csv", "region,station,Ash,Elm\nNorth,1,300,201\n");
-    assert_contains(&dir.certify_error("first-election north.csv", 2), "counted already");
+    assert_contains(&dir.certify_error("first-election north.csv", 2), "may already be counted");
 }
 
 #[test]
 fn totals_without_stations_may_be_duplicates() {
     let dir = with_first_result("candidate,votes\nAsh,550\nElm,440\n", PRESIDENT);
     dir.save("newer.csv", "candidate,votes\nAsh,650\nElm,840\n");
-    assert_contains(&dir.certify_error("first-election newer.csv", 2), "may be counted already");
+    assert_contains(&dir.certify_error("first-election newer.csv", 2), "may already be counted");
     dir.save("stations.csv", EARLY);
-    assert_contains(&dir.certify_error("first-election stations.csv", 2), "may be counted already");
+    assert_contains(&dir.certify_error("first-election stations.csv", 2), "may already be counted");
 }
 
 #[test]

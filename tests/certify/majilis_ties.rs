@@ -53,7 +53,7 @@ fn runoff_can_follow_where_another_constituency_needs_none() {
 #[test]
 fn lot_cannot_replace_runoff() {
     let refusal = three_tied().certify_error(&format!("{FIRST} --lot Ash"), 2);
-    assert!(refusal.contains("it answers no tie"), "{refusal}");
+    assert!(refusal.contains("it does not match any tie"), "{refusal}");
 }
 
 #[test]
@@ -62,6 +62,6 @@ fn runoff_after_one_month_warns() {
         let dir = three_tied();
         dir.save("b.csv", "constituency,candidate,votes\n1,Ash,41\n1,Elm,41\n1,Fir,42\n");
         let printed = dir.output(&format!("certify {FIRST} --second-round b.csv --second-date {day} --out out"));
-        assert_eq!(printed.contains("its term ended on 2023-04-19"), warns, "{printed}");
+        assert_eq!(printed.contains("the deadline was 2023-04-19"), warns, "{printed}");
     }
 }

@@ -142,8 +142,8 @@ fn tie_suggests_lot_and_lot_requires_tie() {
     folder.assert_fails(&format!("{tally} --lot Fir --format rctab"), 3, "who is eliminated: Cedar; Dogwood.");
     assert_eq!(folder.run(&format!("{tally} --format rctab")).stdout, "");
     assert!(folder.output(&format!("{tally} --lot Fir --lot Dogwood")).contains("Birch is elected."));
-    folder.assert_fails(&format!("{tally} --lot Ash"), 2, "names none of the tied: Cedar; Dogwood; Fir");
-    folder.assert_fails(&format!("{tally} --lot Fir --lot Dogwood --lot Ash"), 2, "answers no tie");
+    folder.assert_fails(&format!("{tally} --lot Ash"), 2, "does not name any of those tied: Cedar; Dogwood; Fir");
+    folder.assert_fails(&format!("{tally} --lot Fir --lot Dogwood --lot Ash"), 2, "does not match any tie");
 }
 
 #[test]
@@ -173,8 +173,8 @@ fn inapplicable_options_are_rejected() {
         folder.assert_fails(&format!("tally @ballots.csv --date 2024-06-09 {options}"), 2, expected);
     }
     for (line, with, expected) in [
-        ("kind = \"custom\"", "kind = \"custom\"\nranks = \"first\"", "`ranks` has no meaning"),
-        ("kind = \"custom\"", "kind = \"custom\"\nvotes_each = 2", "`votes_each` has no meaning"),
+        ("kind = \"custom\"", "kind = \"custom\"\nranks = \"first\"", "`ranks` does not apply"),
+        ("kind = \"custom\"", "kind = \"custom\"\nvotes_each = 2", "`votes_each` does not apply"),
         ("date = 2024-06-09", "date = 2024-06-09\npart = \"North\"", "cannot be added up from parts"),
         ("role = \"write-in\"", "role = \"against-all\"", "no rule for votes against all"),
         ("\"instant-runoff\"", "\"stv\", method = \"d-hondt\", seats = 2", "scotland, portland"),
@@ -187,7 +187,7 @@ fn inapplicable_options_are_rejected() {
 fn audits_and_corrections_reject_ranked_count() {
     let folder = Folder::with_runoff(|toml| toml);
     folder.output("certify @ --out @result");
-    folder.assert_fails("audit plan @result", 2, "a sample is not defined");
+    folder.assert_fails("audit plan @result", 2, "for which sampling is not defined");
     let folder = Folder::with_runoff(|toml| toml + "\n[corrections]\nfile = \"corrections.csv\"\n");
     let corrections =
         "date,author,reason,contest,station,figure,old,new\n2024-06-11,Commission,Recount,seat,North,Ash,7,9\n";
@@ -216,12 +216,12 @@ fn blt_accepts_any_name_quoting() {
 #[test]
 fn malformed_blt_reports_line() {
     for (rest, expected) in [
-        ("1.5 2 0\n0\nAsh\nBirch", "`1.5` is no number of ballots"),
+        ("1.5 2 0\n0\nAsh\nBirch", "`1.5` is not a number of ballots"),
         ("1 3 0\n0\nAsh\nBirch", "there is no candidate `3`"),
         ("1 2 1\n0\nAsh\nBirch", "does not end with 0"),
-        ("1 2 0", "the ballots have no end"),
-        ("0\nAsh", "not as many different names"),
-        ("0\nAsh\nAsh", "not as many different names"),
+        ("1 2 0", "the end-of-ballots marker is missing"),
+        ("0\nAsh", "but has a different number of distinct names"),
+        ("0\nAsh\nAsh", "but has a different number of distinct names"),
     ] {
         let folder = Folder::with(&[("ward.blt", &format!("2 1\n3 1 2 0\n{rest}\n"))]);
         folder.assert_fails(&format!("tally @ward.blt {RUNOFF}"), 2, expected);
@@ -353,13 +353,13 @@ fn blt_is_tokenised() {
     let options =
         "4 1\n[nick a b c d]\n[withdrawn d]\n8 a 0\n7 d b 0\n5 c b 0\n0\n\"Ash\" \"Birch\" \"Cedar\" \"Elm\" \"Chair\"";
     assert_elects_birch(options, "");
-    assert_rejected(&options.replace("withdrawn", "excluded"), "this option of a BLT file is not known");
+    assert_rejected(&options.replace("withdrawn", "excluded"), "unknown BLT option");
 }
 
 #[test]
 fn blt_content_is_never_dropped_or_guessed() {
     let plain = blt(|_| "1".to_owned(), QUOTED);
-    assert_rejected(&plain.repeat(2), "these ballots stand behind the end");
+    assert_rejected(&plain.repeat(2), "these ballots come after the end-of-ballots marker");
     assert_rejected("2 1\n3 1 0\n0\n\"Ash\" \"Birch\"\n\"Chair\"\n\"Minutes\"\n", "a candidate or a party");
     assert_rejected("3 1\n(a) 1 2 0\n(b) 1 3 0\n0\nAsh\nBirch\nCedar\nChair\n", "or the first preference");
     for (text, expected) in [
@@ -426,7 +426,7 @@ fn ballot_rows_are_grouped_by_shared_key() {
     assert_elects_birch(&rows("ref,preference,candidate", 1, &|number| format!("k{number}z,")), " --column ballot=ref");
     let plain = rows("ballot_id,rank,choice", 1, &|number| format!("B-{number},"));
     assert_elects_birch(&plain.replace(",1,", ",1st,").replace(",2,", ",2nd,").replace(",3,", ",3rd,"), "");
-    assert_rejected(&rows("rank,choice", 1, &|_| String::new()), "Which column says whose ballot it is?");
+    assert_rejected(&rows("rank,choice", 1, &|_| String::new()), "Which column identifies the ballot?");
 }
 
 #[test]

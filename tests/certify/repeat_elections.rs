@@ -42,7 +42,7 @@ fn repeat_election_and_by_election_fill_their_seats() {
     assert!(output.contains("Art. 99"), "{output}");
     assert_eq!(deputies(&dir, &["later", "first", "repeat"]).unwrap(), ["Yew", "Fir"]);
 
-    assert!(deputies(&dir, &["repeat"]).unwrap_err().contains("name that result too"));
+    assert!(deputies(&dir, &["repeat"]).unwrap_err().contains("specify that result too"));
     assert!(deputies(&dir, &["first", "repeat", "again"]).unwrap_err().contains("fill the same seat"));
     assert!(deputies(&dir, &["first", "first"]).unwrap_err().contains("fill the same seat"));
 }
@@ -53,7 +53,7 @@ fn only_open_seat_within_term_can_be_filled() {
     for (options, refusal) in [
         ("2004-11-14 one.csv --completes first", "add --by-election"),
         ("2004-09-19 two.csv --completes first", "not before this one"),
-        ("2004-11-21 two.csv --completes first", "ended on 2004-11-19"),
+        ("2004-11-21 two.csv --completes first", "election was 2004-11-19"),
         ("2004-11-14 two.csv --by-election", "--completes"),
     ] {
         let output = dir.certify_error(&format!("{MAJILIS} {options}"), 2);

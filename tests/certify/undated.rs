@@ -53,5 +53,5 @@ fn undated_lot_lapses_without_a_date() {
     dir.save("a.csv", "station,Ash,Elm\n1,50,60\n2,70,60\n").stdout(&format!("certify {CLUB} --lot Elm --out out"));
     dir.save("recount.csv", "date,author,reason,station,figure,old,new\n2024-06-21,Chair,Recount,1,Elm,60,58\n");
     dir.stdout("certify out-election --corrections recount.csv --out out");
-    assert!(dir.read("out/findings.csv").contains("The lot (Ash, Elm), which fell to Elm, no longer holds"));
+    assert!(dir.read("out/findings.csv").contains("The lot (Ash, Elm), which fell to Elm, no longer applies"));
 }

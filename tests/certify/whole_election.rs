@@ -51,11 +51,7 @@ fn tie_correction_and_runoff_lead_to_signed_result() {
     let corrected = dir.run("certify a-election --corrections c.csv", &[]);
     assert_exit(&corrected, 0, "Ash 42 ");
     let before = dir.read("a-election/election.toml");
-    assert_exit(
-        &dir.follow(&corrected, &[("FILE", "a.csv"), ("DAY", "2005-12-18")], &[]),
-        2,
-        "not the files of this runoff",
-    );
+    assert_exit(&dir.follow(&corrected, &[("FILE", "a.csv"), ("DAY", "2005-12-18")], &[]), 2, "not from this runoff");
     assert_eq!(dir.read("a-election/election.toml"), before);
     for signed in [&[][..], &["--key", "chair"]] {
         let runoff = dir.follow(&corrected, &[("FILE", "b.csv"), ("DAY", "2005-12-18")], signed);
@@ -76,7 +72,7 @@ fn folder_accepts_partial_runoff_and_rejects_other_election() {
     dir.save("b.csv", "candidate,votes\nAsh,48\nElm,52\n").save("c.csv", "candidate,votes\nAsh,58\nElm,52\n");
     let first = dir.run("certify a.csv --kind majilis --date 2004-09-19", &[]);
     assert_exit(&dir.follow(&first, &[("FILE", "b.csv"), ("DAY", "2004-10-03")], &[]), 0, "Elm is elected");
-    assert_exit(&dir.follow(&first, &[("FILE", "c.csv"), ("DAY", "2004-10-03")], &[]), 2, "may be counted already");
+    assert_exit(&dir.follow(&first, &[("FILE", "c.csv"), ("DAY", "2004-10-03")], &[]), 2, "may already be counted");
     assert_exit(&dir.run("certify a-election --kind president", &[]), 2, "is an election folder");
     dir.stdout("verify a-result --inputs a-election");
 }

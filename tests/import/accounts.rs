@@ -33,5 +33,5 @@ fn blank_ballots_exceeding_invalid_are_counted_separately() {
     fs::write(&toml, earlier.iter().fold(text.clone(), |text, line| text.replacen(line, "", 1))).unwrap();
     assert!(election.run("certify o-election --out=p").stderr.contains("more-blank-and-overvoted-than-invalid"));
     fs::write(&toml, text.replacen("revision = 2\n", "revision = 9\n", 1)).unwrap();
-    assert!(election.run("certify o-election --out=p").stderr.contains("knows the revisions 1 to "));
+    assert!(election.run("certify o-election --out=p").stderr.contains("version supports revisions 1 to "));
 }

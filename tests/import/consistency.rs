@@ -220,7 +220,7 @@ fn unclosed_quote_offers_no_override() {
     let asked =
         run_on("t.csv", &format!("ballot,station,choice\n{}", (1..=100).map(row).collect::<String>()), "tally", &RULE)
             .stderr;
-    assert!(asked.contains("t.csv:46: A quotation mark is opened here"), "{asked}");
+    assert!(asked.contains("t.csv:46: This row has an unclosed quotation mark"), "{asked}");
     assert!(!asked.contains("--same") && !asked.contains("--invalid"), "{asked}");
 }
 

@@ -88,7 +88,7 @@ fn mismatch_reports_size_and_place() {
     election("region,invalid\nnorth,1\nsouth,5\n")
         .assert_stops(&[], "Region South. Invalid ballots: 5 expected and 2 counted, a difference of 3");
     election("station,ballots\n7,9l\n").assert_asks(&[], "line 2");
-    election("round,ballots\n2,100\n").assert_asks(&[], "a round that the files do not have");
+    election("round,ballots\n2,100\n").assert_asks(&[], "a round that is not in the files");
     Election::new(&SENATE, "region,electors,Ash,Elm,invalid\nAkmola,100,45,14,1\n")
         .and("--expect=b.csv", "region,ballots\nAkmola,60\n")
         .assert_finds(&[], "Totals were checked");

@@ -113,7 +113,7 @@ fn earlier_revision_asks_about_hidden_votes_and_verifies() {
         let folder = Folder::with("book", book);
         folder.expect_exit(&format!("init book --missing=zero --out=e {PLURALITY}"), 0, "");
         folder.edit("e/election.toml", "revision = 3", "revision = 2");
-        folder.expect_exit("certify e --out=out", 2, "C3 has a text box, or lies under merged cells");
+        folder.expect_exit("certify e --out=out", 2, "C3 has a text box or is covered by merged cells");
         folder.expect_exit("certify e --out=out --confirm=hidden=book", 0, "2,144");
         folder.expect_exit("verify out --inputs=e", 0, "");
     }
@@ -161,7 +161,7 @@ fn array_of_records_is_a_table() {
         folder.expect_exit(&format!("certify a.json --out=out {PLURALITY}"), 0, "Ash is elected");
         folder.expect_exit("verify out --inputs=out-election", 0, "");
     }
-    Folder::with("a.json", array.replace(']', "")).expect_exit("tally a.json", 2, "the JSON is broken");
+    Folder::with("a.json", array.replace(']', "")).expect_exit("tally a.json", 2, "invalid JSON");
 }
 
 #[test]
@@ -227,5 +227,5 @@ fn line_break_in_cell_does_not_affect_row_selection() {
 #[test]
 fn votes_with_units_are_a_question() {
     let folder = Folder::with("a.csv", "party,winner_votes\nAsh,48 票\nElm,40 票\nAsh,7 票\n");
-    folder.expect_exit("tally a.csv", 2, "may hold votes");
+    folder.expect_exit("tally a.csv", 2, "may contain votes");
 }

@@ -404,7 +404,7 @@ fn last_answer_is_latest_across_days() {
 #[test]
 fn weight_applies_once_and_allows_thousands_separator() {
     let spread = "Voter,Ash,Beech,Voting power\na@mail.example,10,0,10\nb@mail.example,0,7,7\nc@mail.example,1,5,6\n";
-    assert_asks(spread, &["--column=score=2-3"], &["weighted already?", "--column none=Voting power"]);
+    assert_asks(spread, &["--column=score=2-3"], &["already weighted?", "--column none=Voting power"]);
     let points = |more| votes(spread, &["--column=score=2-3", "--votes-each=10", more]);
     assert_eq!(points("--column=none=4"), ["Ash 11; Beech 12"]);
     assert_eq!(points("--confirm=reading=weight"), ["Ash 106; Beech 79"]);
@@ -417,7 +417,7 @@ fn weight_applies_once_and_allows_thousands_separator() {
 fn constant_column_is_a_question() {
     let answers = ["Spring,1,1,Ash,Cole", "Spring,1,1,Beech,Cole", "Spring,1,1,Ash,Cole"];
     let text = form("utm_campaign,retake,build,Chair,Snack buyer", &answers);
-    assert_asks(&text, &[], &["Is “utm_campaign” a question of the vote?"]);
+    assert_asks(&text, &[], &["Is “utm_campaign” a question on the ballot?"]);
     assert_eq!(votes(&text, &["--column=choice=6-7"]), ["Ash 2; Beech 1", "Cole 3"]);
 }
 
@@ -478,6 +478,6 @@ fn name_resembling_share_header_is_candidate() {
     let table = |name: &str| format!("station,candidate,votes\n1,Andres Herkel,222\n1,{name},305\n");
     assert_eq!(votes(&table("TOIVO TASA"), &[]), ["Andres Herkel 222; TOIVO TASA 305"]);
     for share in ["Tasa", "Tasa paro", "Tasa Participación", "Tasa De Paro"] {
-        assert_asks(&table(share), &[], &["It is a word of protocols"]);
+        assert_asks(&table(share), &[], &["It is a term used in protocols"]);
     }
 }

@@ -237,7 +237,11 @@ fn missing_date_prevents_result() {
     let out = scratch.path().join("out");
     let run = certify(&folder, &out, &[]);
     assert_eq!(run.code, Some(2));
-    assert!(run.stderr.contains("`date` is still open") && run.stderr.contains("election.toml:3:1"), "{}", run.stderr);
+    assert!(
+        run.stderr.contains("`date` is not filled in") && run.stderr.contains("election.toml:3:1"),
+        "{}",
+        run.stderr
+    );
 }
 
 #[test]
@@ -276,8 +280,7 @@ fn inspect_error_names_file() {
     let folder = scratch.path().join("none");
     fs::create_dir(&folder).unwrap();
     assert!(saylau([Path::new("inspect"), &empty]).stdout.contains("empty.csv: The file has no rows."));
-    for (path, expected) in
-        [(folder.as_path(), "the folder holds no file"), (Path::new("no/such/file.csv"), "no such file")]
+    for (path, expected) in [(folder.as_path(), "the folder is empty"), (Path::new("no/such/file.csv"), "no such file")]
     {
         let run = saylau([Path::new("inspect"), path]);
         assert_eq!(run.code, Some(2), "{}", path.display());

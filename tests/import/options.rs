@@ -12,14 +12,14 @@ fn option_error_names_option() {
     for (election, options, text) in [
         (runoff(table), &["--second-date=1998-12-01"][..], "--second-date 1998-12-01 is before --date 1999-01-10"),
         (runoff("station,Ash,Elm\n1,10,2\n2,7,1\n"), &["--second-date=1999-01-24"], "remove --second-round"),
-        (Election::new(&SHARES, table), &["--threshold=120"], "`--threshold 120`: a share cannot be more"),
+        (Election::new(&SHARES, table), &["--threshold=120"], "`--threshold 120`: a share cannot exceed 100%"),
         (Election::new(&MAJORITY, ballots), &["--threshold=half"], "`--threshold half`: "),
         (Election::new(&[LISTS[0], "--date=2027-01-10"], ballots), &[], "set --kind kurultai-list, or"),
         (Election::new(&SENATE, ballots), &["--voters=10", "--present=12"], "`--present 12`: 12 electors are present"),
         (Election::new(&PRESIDENT, ballots), &["--title= "], "`--title "),
         (Election::new(&PRESIDENT, ballots), &["--id="], "`--id "),
         (Election::new(&PRESIDENT, ballots), &["--same=Ash=Elm", "--same=Elm=Ash"], "`--same "),
-        (listed, &[], "c.csv: the places of registration"),
+        (listed, &[], "c.csv: registration order starts at 1"),
     ] {
         let output = election.assert_asks(options, text);
         assert!(!output.contains("election.toml"), "{output}");
@@ -32,8 +32,8 @@ fn name_options_apply_to_rows_and_columns() {
     for table in [long, "station,Ash,Elm,Torn,invalid\n1,310,335,4,3\n2,301,327,6,1\n"] {
         let election = Election::new(&PRESIDENT, table);
         assert_eq!(election.votes(&["--invalid=Torn", "--same=Ash=Ann Ash"]), "Ann Ash 611, Elm 662");
-        election.assert_asks(&["--invalid=Torn", "--invalid=Tron"], "no row and no column");
-        election.assert_asks(&["--invalid=Torn", "--same=Oak=Ash"], "no row and no column");
+        election.assert_asks(&["--invalid=Torn", "--invalid=Tron"], "no row or column");
+        election.assert_asks(&["--invalid=Torn", "--same=Oak=Ash"], "no row or column");
         let closed = election.and("--candidates=list.csv", "candidate\nAsh\nElm\n");
         assert_eq!(closed.votes(&["--invalid=Torn"]), "Ash 611, Elm 662");
         closed.assert_asks(&[], "“Torn”");
@@ -68,8 +68,6 @@ fn overlapping_exports_are_deduplicated_on_request() {
 #[test]
 fn last_ballot_is_not_guessed_from_reordered_sheet() {
     let rows = "Timestamp,Email,Chair\n2024-06-09 09:00,a@x.org,Ash\n2024-06-09 10:00,a@x.org,Beech\n2024-06-09 11:00,b@x.org,Ash\n2024-06-09 09:30,b@x.org,Beech\n";
-    Election::with_ballots(rows).suggested_options(
-        &["b.csv --keep=last --confirm=other-day", &CLUB.join(" ")],
-        &["not in the order of their times"],
-    );
+    Election::with_ballots(rows)
+        .suggested_options(&["b.csv --keep=last --confirm=other-day", &CLUB.join(" ")], &["not sorted by time"]);
 }

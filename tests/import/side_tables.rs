@@ -113,7 +113,7 @@ fn places_match_across_alphabets_and_all_voter_rows_are_used() {
     };
     let senate = ["b.csv --voters v.csv --kind=senate --date=1999-09-17"];
     table("Kostanay,10\n").assert_no_warning(&senate, &["Kostanay 10 7 0 70.00% Ash is elected"]);
-    table("Kostanay,10\nPavlodar,9\n").suggested_options(&senate, &["voters and no ballots for “Pavlodar”"]);
+    table("Kostanay,10\nPavlodar,9\n").suggested_options(&senate, &["voters but no ballots for “Pavlodar”"]);
     table("Kostanay,10\nkostanay,10\n").suggested_options(&senate, &["two rows for"]);
     table("Kostanay,6\n").suggested_options(&senate, &["7 ballots but only 6 voters"]);
 }
@@ -138,7 +138,7 @@ fn roll_gives_electorate_and_detects_ineligible_voters() {
         ("roll.csv", "voter_id\n11\n12\n13\n14\n15\n"),
     ]);
     let referendum = "b.csv --voters roll.csv --kind=referendum --date=2003-06-01";
-    let answers = election.suggested_options(&[referendum], &["2 ballots are of voters who are not on the roll"]);
+    let answers = election.suggested_options(&[referendum], &["2 ballots are from voters who are not on the roll"]);
     election.expect_exit(0, &[referendum, &answers[0].replace('\'', "")], &["is not adopted", "3 of 5"]);
     assert!(!election.read("o/report.html").contains("“77”"));
 }

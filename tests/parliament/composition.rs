@@ -37,7 +37,7 @@ fn senate_reports_appointed_and_open_seats() {
     assert_eq!(whole.code, Some(0), "{}", whole.stdout);
     let too_many = saylau(["composition", &folder, "--sitting", "2"]);
     assert_eq!(too_many.code, Some(2));
-    assert!(too_many.stderr.contains("3 senators are given, and the law has 2"), "{}", too_many.stderr);
+    assert!(too_many.stderr.contains("3 senators are given, but the law provides for 2"), "{}", too_many.stderr);
 }
 
 #[test]

@@ -313,10 +313,10 @@ fn unconfirmable_outcome_is_reported_with_hint() {
     };
     for (fixture, more, expected) in [
         ("oddities/equal-remainders-drawn", &[][..], "depends on a lot, a ruling or a tie"),
-        ("inputs/two-votes-a-voter-on-ballots", &[], "its ballots have several marks"),
+        ("inputs/two-votes-a-voter-on-ballots", &[], "ballots with several marks"),
         ("inputs/fewer-stations-than-stated", &["--provisional"], "stations are missing from contest"),
-        ("oddities/custom-plurality-three-seats", &[], "how many ballots each station can hold"),
-        ("history/president-2005", &[], "Counting every station again costs no more"),
+        ("oddities/custom-plurality-three-seats", &[], "there is no upper bound on the ballots of each station"),
+        ("history/president-2005", &[], "A full recount costs no more"),
     ] {
         let output = planned(fixture, more);
         assert!(output.contains(expected), "{fixture}: {output}");
@@ -347,5 +347,5 @@ fn audit_keeps_plan_parameters() {
     }
     // Earlier releases drew without a record.
     fs::remove_file(made.0.path().join("result-audit/audit.json")).unwrap();
-    assert!(made.assess().stderr.contains("taken to be 5%"));
+    assert!(made.assess().stderr.contains("5% is assumed"));
 }

@@ -216,7 +216,7 @@ fn newer_version_is_distinguished_from_tampering() {
         let run = saylau(arguments);
         assert_eq!((run.code, run.stdout.as_str()), (Some(2), ""), "{arguments:?}: {}", run.stderr);
         let output =
-            format!("record.json was written by saylau 99.0.0, and this is {}", saylau_record::release::PROGRAM);
+            format!("record.json was written by saylau 99.0.0, but this is {}", saylau_record::release::PROGRAM);
         assert!(run.stderr.contains(&output), "{arguments:?}: {}", run.stderr);
     }
 }

@@ -357,15 +357,15 @@ fn invalid_signature_fails_verification() {
     let long = "A".repeat((1 << 20) + 1);
     let cases = [
         ("zhanar.sig", of_other.as_str(), "a signature of something else"),
-        ("zhanar.sig", "", "does not begin as a signature"),
-        ("zhanar.sig", &true_one[..200], "without its last line"),
+        ("zhanar.sig", "", "without a signature header"),
+        ("zhanar.sig", &true_one[..200], "without its closing line"),
         ("zhanar.sig", &true_one.replacen('A', "B", 1), "signature"),
-        ("zhanar.sig", &long, "something that is no signature"),
-        ("note", "a word", "something that is no signature"),
+        ("zhanar.sig", &long, "something that is not a signature"),
+        ("note", "a word", "something that is not a signature"),
         ("note.txt", "a word", "note.txt.sig beside it"),
         ("note.txt.sig", &true_one, "note.txt beside it"),
         ("allowed_signers", "zhanar ssh-ed25519 AAAA\n", "the signers of the record"),
-        (".hidden.sig", &true_one, "something that is no signature"),
+        (".hidden.sig", &true_one, "something that is not a signature"),
     ];
     for (name, content, reason) in cases {
         let path = signatures.join(name);

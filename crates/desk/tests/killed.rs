@@ -128,5 +128,5 @@ fn another_laptop_goes_on_from_the_stick() {
         .arg(&stick)
         .output()
         .unwrap();
-    assert!(String::from_utf8_lossy(&both.stderr).contains("another evening, or a later one"), "{both:?}");
+    assert!(String::from_utf8_lossy(&both.stderr).contains("another election night, or a newer log"), "{both:?}");
 }

@@ -124,10 +124,10 @@ fn a_lot_is_drawn_at_the_desk_and_stands_while_its_tie_stands() {
     assert_eq!(record(2).decisions, record(1).decisions);
 
     correct(&mut chair, &mut secretary, "1", [("A", "31"), ("B", "29")]);
-    assert!(chair.get("/close").body.contains("which fell to B, no longer holds"));
+    assert!(chair.get("/close").body.contains("which fell to B, no longer applies"));
     certify(&mut chair);
     assert_eq!((record(3).decisions, record(3).replaces), (Vec::new(), record(2).sha256().ok()));
-    assert!(fs::read_to_string(folder.join("result-3/findings.csv")).unwrap().contains("no longer holds"));
+    assert!(fs::read_to_string(folder.join("result-3/findings.csv")).unwrap().contains("no longer applies"));
     assert!(chair.get("/close").body.contains("Void: the corrected figures"));
     assert!(chair.get("/protocol").body.contains("B is elected"), "the earlier outcome is that of the lot");
 

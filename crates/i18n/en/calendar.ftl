@@ -84,11 +84,11 @@ step-not-a-regular-election = Not a regular election: { $day }. The day of the o
 step-wording-begins = The provision is in force in this wording since { $from }.
 step-another-constitution = Another Constitution is in force since { $from }.
 
-step-wording-not-held = The wording in force since { $from } is not held, so the dates follow the earlier one, and no verdict is given.
+step-wording-not-held = The wording in force since { $from } is not available, so the dates follow the earlier one, and no verdict is given.
 step-appeal-not-known = It is not known whether there was an appeal to the Constitutional Council, which would suspend the inauguration.
-step-oath-after-suspension-silent = When a suspended oath is taken the text does not say.
+step-oath-after-suspension-silent = The text does not say when a suspended oath is taken.
 step-time-not-known = Only the day of { $event } is known, not the time.
-step-stands-still = The term stands still from { $from } to { $last }, while the Constitutional Council considers the law.
+step-stands-still = The term is suspended from { $from } to { $last }, while the Constitutional Council considers the law.
 step-over-recess = It goes on after the recess of the Parliament, in July and August. Counted through it, the term would have ended on { $otherwise }; for terms before 3 October 2013 that is a reading of the law.
 step-akims-end = The powers of the akims of the oblasts, the major cities and the capital end when the newly elected President takes office.
 step-shortened-to-ten-days = The term is shortened to ten days, as the official texts in Kazakh and Russian say; an English translation that says by ten days has no force.
@@ -199,5 +199,5 @@ word-fact-referendum-decided = the decision to hold a referendum
 
 word-date-missing = a date is missing
 word-date-disputed = the text can be read in two ways
-word-date-wording = the wording then in force is not held
+word-date-wording = the wording then in force is not available
 word-date-not-applicable = the provision does not apply to that day

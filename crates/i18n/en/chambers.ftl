@@ -10,7 +10,7 @@ absences-of = { $member }: { $absent } { $absent-plural ->
        *[other] absences
     }
 absences-unclear = not clear: { $days }
-absences-reasons = Absence without a good reason for more than three times leads to a penalty (Constitution, Art. 52(2)). Whether there was a good reason the lists do not say; absences from committees come on top. The Chamber decides: saylau vote LIST --motion deputy-penalty --fact absences=NUMBER
+absences-reasons = Absence without a good reason for more than three times leads to a penalty (Constitution, Art. 52(2)). The lists do not show whether there was a good reason, and do not include absences from committees. The Chamber decides: saylau vote LIST --motion deputy-penalty --fact absences=NUMBER
 
 vote-heading = Vote: { $motion }, { $moment }
 vote-outcome-line = Outcome: { $outcome }
@@ -34,9 +34,9 @@ vote-kicker = Vote
 vote-wording = By the Constitution in its wording of { $name }.
 vote-other-wording = On the day of the vote the Constitution was in another wording.
 vote-by-name = The list by name is in votes.csv.
-facts-in-folder = In vote.toml it stands under [facts]: { $facts }
+facts-in-folder = In vote.toml, add it under [facts]: { $facts }
 facts-in-list = On the command line: { $facts }
-facts-in-event = In the file of the case it stands in the event: facts = { $facts }
+facts-in-event = In the case file, add it to the event: facts = { $facts }
 minutes-heading = For the minutes:
 minutes-adopted = On { $moment } “{ $what }” was adopted: { $counts } ({ $articles }){ $then }.
 minutes-not-adopted = On { $moment } “{ $what }” was not adopted: { $counts } ({ $articles }){ $then }.
@@ -64,7 +64,7 @@ case-open = { $moment } · { $event }: NOT DECIDED; for now the case stays at �
 case-state = State: { $state }
 case-ended = Nothing can follow.
 case-due = By { $last } at the latest
-case-due-then = By { $last } at the latest; after that by itself: { $lapse }
+case-due-then = By { $last } at the latest; after that, automatically: { $lapse }
 case-next = What may follow:
 case-next-event = { $event } → { $to }
 case-next-vote = { $event } → { $to }, if the vote carries; otherwise → { $otherwise }
@@ -96,7 +96,7 @@ step-total-cannot-be = { $body }: a body of { $seats } { $seats-plural ->
     } cannot vote with a total number of { $total }. Correct the total number, or state the seats.
 step-chairperson-decides = { $body }: equal votes, { $votes } on either side. The vote of the Chairperson decides, and it was { $chairperson }.
 step-vote-is-repeated = Equal votes, { $votes } on either side, without the Chairperson. Whoever stands in for him has no deciding vote: the vote is held again with a member who was absent.
-step-facts-missing = Needed to decide, and stated by nobody: { $facts }.
+step-facts-missing = Needed to decide, but not stated: { $facts }.
 step-facts-supposed = Nobody stated whether there is this impediment, and the outcome holds only where there is none: { $facts }.
 step-total-number-open = { $body }: { $in_office } of { $seats } { $seats-plural ->
         [one] seat
@@ -157,7 +157,7 @@ step-condition-year-from-dissolution = Not within a year after the previous diss
 
 step-event-happened = { $event } → { $state }.
 step-vote-changed-nothing = { $event }: the vote changes nothing; the case stays at “{ $state }”.
-step-term-ran-out = The term ran out on { $last }; what follows by itself: { $state }.
+step-term-ran-out = The term ran out on { $last }; what follows automatically: { $state }.
 step-term-ran-out-silently = The term ran out on { $last }, and the Constitution does not say what follows. The state stays: { $state }.
 step-refused-order = Out of order: { $event } is not possible while the case stands at “{ $state }”.
 step-refused-early = Too early: { $event } in the state { $state }; the term is counted from { $since } and is not over.
@@ -179,7 +179,7 @@ step-effect-draft-deemed-adopted = The draft is deemed adopted without a vote.
 step-effect-government-must-resign = The Government has to submit its resignation to the President.
 step-effect-dissolution-possible = The President may dissolve the Parliament.
 step-effect-elections-within-two-months = Extraordinary elections are held within two months.
-step-effect-signature-suspended = The term of signature stands still until the Constitutional Council decides.
+step-effect-signature-suspended = The term for signing is suspended until the Constitutional Council decides.
 step-effect-not-again-this-session = The draft may not be submitted again in the same session.
 step-effect-objections-accepted = The President's objections are accepted.
 step-effect-objections-stand = The law is not adopted, or adopted in the version the President proposed; the objections tell which.
@@ -498,11 +498,11 @@ finding-deputy-not-on-roll = { $deputy } is not on the roll ({ $body }); the vot
     .help = Correct the name, or add the deputy to the roll.
 finding-vote-by-proxy = The vote of { $deputy } ({ $body }) was cast by { $cast_by }; deputies vote in person, so it is not counted.
     .heading = Vote by proxy
-    .help = Nothing can be corrected: the Constitution has deputies vote in person.
-finding-deputy-repeated = { $deputy } ({ $body }) stands here again with the same vote; counted once.
+    .help = This cannot be corrected: the Constitution requires deputies to vote in person.
+finding-deputy-repeated = { $deputy } ({ $body }) is listed again with the same vote; counted once.
     .heading = Deputy repeated
     .help = Remove the second row.
-finding-deputy-votes-differ = { $deputy } ({ $body }) stands with different votes; none of them is counted.
+finding-deputy-votes-differ = { $deputy } ({ $body }) is listed with different votes; none of them is counted.
     .heading = Different votes of one deputy
     .help = Find out which vote was cast, and remove the other row.
 finding-deputy-without-vote = { $deputies } ({ $body }) cast no vote of their own and { $deputies-plural ->
@@ -511,7 +511,7 @@ finding-deputy-without-vote = { $deputies } ({ $body }) cast no vote of their ow
     } as absent.
     .heading = Deputies without a vote
     .help = Add the missing votes, if they were cast.
-finding-vote-unreadable = The vote of { $deputy } ({ $body }) is none that is known here; it is not counted.
+finding-vote-unreadable = The vote of { $deputy } ({ $body }) is not recognised; it is not counted.
     .heading = Vote not understood
     .help = Write for, against, abstained or absent.
 finding-votes-do-not-add-up = { $body }: more votes than present, or more present than the total number.

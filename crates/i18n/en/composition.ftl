@@ -65,12 +65,12 @@ step-appointed-not-known = The { $seats } { $seats-plural ->
     } never counted from votes; how many are appointed is not given.
 step-halves-not-apart = { $region }: the terms of the two seats do not end three years apart ({ $first }, { $second }).
 step-registration-suspended = An appeal over the election is before the Constitutional Council, and the registration of the elected is suspended: { $constituencies }.
-step-elected-to-both-seats = { $region }: { $person } is elected to both seats and can sit on one; who has the other the law does not say.
+step-elected-to-both-seats = { $region }: { $person } is elected to both seats and can sit on one; the law does not say who takes the other.
 step-succeeds = The President's powers pass to { $successor }.
 step-unable-to-succeed = The powers cannot pass to { $successor }, who is unable to take them.
 step-ability-not-known = It is not known whether { $successor } is able to take the powers.
-step-nobody-left-to-succeed = None of the three is able; who comes next the text does not say.
-step-resignation-not-named = The article does not name a resignation; whether release covers it the text does not say.
+step-nobody-left-to-succeed = None of the three is able; the text does not say who comes next.
+step-resignation-not-named = The article does not name a resignation; the text does not say whether release covers it.
 step-resignation-covered = By the Constitutional Council's interpretation of { $since }, premature release covers a resignation.
 step-own-office-given-up = On taking the powers, { $successor } gives up that office.
 step-no-amendments-by-successor = Whoever takes the powers this way may not initiate amendments of the Constitution.

@@ -9,7 +9,7 @@ eligibility-heading-judge = Judges on { $date }
 eligible-eligible = eligible
 eligible-not-eligible = not eligible
 eligible-cannot-be-established = cannot be established
-eligible-wording-not-held = the wording in force on that day is not held
+eligible-wording-not-held = the wording in force on that day is not available
 eligible-summary = Of { $all } { $all-plural ->
         [one] person
        *[other] people
@@ -23,7 +23,7 @@ eligible-summary = Of { $all } { $all-plural ->
 voter-eligible = may vote
 voter-not-eligible = may not vote
 voter-cannot-be-established = cannot be established
-voter-wording-not-held = the wording in force on that day is not held
+voter-wording-not-held = the wording in force on that day is not available
 voter-summary = Of { $all } { $all-plural ->
         [one] person
        *[other] people
@@ -32,31 +32,31 @@ voter-summary = Of { $all } { $all-plural ->
 step-requirement-met = Met: { $requirement }.
 step-requirement-not-met = Not met: { $requirement }.
 step-requirement-unknown = Cannot be established: { $requirement }. Missing: { $fields }.
-step-age-reached = The law asks for { $years } { $years-plural ->
+step-age-reached = The law requires { $years } { $years-plural ->
         [one] year
        *[other] years
     } of age. Counted from { $since }, complete on { $complete }; the day asked about is { $on }: reached.
-step-age-not-reached = The law asks for { $years } { $years-plural ->
+step-age-not-reached = The law requires { $years } { $years-plural ->
         [one] year
        *[other] years
     } of age. Counted from { $since }, complete on { $complete }; the day asked about is { $on }: not reached.
-step-citizenship-reached = The law asks for { $years } { $years-plural ->
+step-citizenship-reached = The law requires { $years } { $years-plural ->
         [one] year
        *[other] years
     } of citizenship. Counted from { $since }, complete on { $complete }; the election is on { $on }: reached.
-step-citizenship-not-reached = The law asks for { $years } { $years-plural ->
+step-citizenship-not-reached = The law requires { $years } { $years-plural ->
         [one] year
        *[other] years
     } of citizenship. Counted from { $since }, complete on { $complete }; the election is on { $on }: not reached.
-step-residence-reached = The law asks for { $years } { $years-plural ->
+step-residence-reached = The law requires { $years } { $years-plural ->
         [one] year
        *[other] years
     } of residence in Kazakhstan. Counted from { $since }, complete on { $complete }; the election is on { $on }: reached.
-step-region-reached = The law asks for { $years } { $years-plural ->
+step-region-reached = The law requires { $years } { $years-plural ->
         [one] year
        *[other] years
     } of permanent residence in the region. Counted from { $since }, complete on { $complete }; the election is on { $on }: reached.
-step-region-not-reached = The law asks for { $years } { $years-plural ->
+step-region-not-reached = The law requires { $years } { $years-plural ->
         [one] year
        *[other] years
     } of permanent residence in the region. Counted from { $since }, complete on { $complete }; the election is on { $on }: not reached.
@@ -64,11 +64,11 @@ step-region-differs = Lives in { $region } and stands in { $stands_in }: not the
 step-lived-years-enough = Has lived in Kazakhstan for { $lived } { $lived-plural ->
         [one] year
        *[other] years
-    }; the law asks for at least { $years }. Enough.
+    }; the law requires at least { $years }. Enough.
 step-lived-years-too-few = Has lived in Kazakhstan for { $lived } { $lived-plural ->
         [one] year
        *[other] years
-    }; the law asks for at least { $years }. Too few.
+    }; the law requires at least { $years }. Too few.
 step-terms-below-limit = Elected { $terms } { $terms-plural ->
         [one] time
        *[other] times
@@ -83,7 +83,7 @@ step-service-enough = Has served { $served_years } { $served_years-plural ->
     } and { $served_months } { $served_months-plural ->
         [one] month
        *[other] months
-    }; the law asks for at least { $years } { $years-plural ->
+    }; the law requires at least { $years } { $years-plural ->
         [one] year
        *[other] years
     }. Enough.
@@ -93,15 +93,15 @@ step-service-too-short = Has served { $served_years } { $served_years-plural ->
     } and { $served_months } { $served_months-plural ->
         [one] month
        *[other] months
-    }; the law asks for at least { $years } { $years-plural ->
+    }; the law requires at least { $years } { $years-plural ->
         [one] year
        *[other] years
     }. Too short.
 
 step-birthday-on-the-day = The age of { $years } is reached on the very day of the election; born on { $birth }. The whole birthday counts.
 step-leap-day-birthday = Born on 29 February, { $birth }: the age of { $years } is reached on 28 February of this year.
-step-president-since-2026 = The Constitution of 2026 also asks for higher education and five years of public service, and allows one term; whether an earlier presidency counts is disputed. Its whole text is not held here, so nothing is decided.
-step-offices-not-known = The offices held are not known: whether they go together with a mandate is not checked.
+step-president-since-2026 = The Constitution of 2026 also requires higher education and five years of public service, and allows one term; whether an earlier presidency counts is disputed. Its full text is not available, so nothing is decided.
+step-offices-not-known = The offices held are not known: their compatibility with a mandate is not checked.
 step-other-citizenship = Has the citizenship of another state too. It is not recognized: before the law of the Republic the person is its citizen alone. Whether the citizenship of the Republic was lost by it is for the law on citizenship to say.
 step-office-to-give-up = To be given up if elected: { $office }.
 step-party-membership-barred = Must not belong to a political party: { $office }.

@@ -2,7 +2,7 @@
 
 init-written = { $file } written.
 init-fill-in = Fill in the tables first: { $files }
-init-open = Still open; fill it in before anything can be decided:
+init-open = Missing; fill this in before the outcome can be decided:
 init-check = Assumed; please check:
 init-open-date = the day of voting (date)
 init-open-rule = the rule that decides: --rule, or [contest.rule]

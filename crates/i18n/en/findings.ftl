@@ -17,9 +17,9 @@ finding-votes-not-of-ballots = { $valid } valid { $valid-plural ->
     [one] vote
    *[other] votes
 }, as each has at least one and at most { $votes_each }.
-    .heading = Votes that the valid ballots cannot have
-    .expected = expected from one vote a ballot to as many as a voter has
-    .help = Compare the row with the signed protocol; where a voter has another number of votes, correct votes_each in the contest.
+    .heading = Votes do not fit the number of valid ballots
+    .expected = expected between one vote per ballot and the number a voter has
+    .help = Compare the row with the signed protocol; if a voter has a different number of votes, correct votes_each in the contest.
 finding-more-votes-than-ballots = { $in_boxes } { $in_boxes-plural ->
     [one] ballot
    *[other] ballots
@@ -27,9 +27,9 @@ finding-more-votes-than-ballots = { $in_boxes } { $in_boxes-plural ->
     [one] vote
    *[other] votes
 }.
-    .heading = More votes than the ballots can have
-    .expected = expected no more votes than the ballots have
-    .help = Compare the row with the signed protocol; where a voter has several votes, write how many as votes_each in the contest, and where the columns are those of several contests, give each its own.
+    .heading = More votes than the ballots allow
+    .expected = expected no more votes than the ballots allow
+    .help = Compare the row with the signed protocol; if a voter has several votes, set votes_each in the contest, and if the columns belong to several contests, define each separately.
 finding-boxes-not-accounted = The box held { $in_boxes } { $in_boxes-plural ->
     [one] ballot
    *[other] ballots
@@ -42,7 +42,7 @@ finding-boxes-not-accounted = The box held { $in_boxes } { $in_boxes-plural ->
             [yes] valid, invalid and not counted
            *[no] valid and invalid
         } ballots
-    .help = Compare the row with the signed protocol; where the protocol itself does not add up, the commission counts again or records that it accepts it.
+    .help = Compare the row with the signed protocol; if the protocol itself does not add up, the commission recounts or records that it accepts it.
 finding-received-not-accounted = { $received } { $received-plural ->
     [one] ballot
    *[other] ballots
@@ -66,7 +66,7 @@ finding-more-issued-than-on-list = { $issued } { $issued-plural ->
 } on the list.
     .heading = More ballots issued than voters on the list
     .expected = expected no more than voters on the list
-    .help = Check whether voters were added to the list on the day, and whether the list of the row is the final one.
+    .help = Check whether voters were added to the list on the day, and whether the row uses the final list.
 finding-more-in-boxes-than-on-list = The box held { $in_boxes } { $in_boxes-plural ->
     [one] ballot
    *[other] ballots
@@ -76,7 +76,7 @@ finding-more-in-boxes-than-on-list = The box held { $in_boxes } { $in_boxes-plur
 } on the list.
     .heading = More ballots in the boxes than voters on the list
     .expected = expected no more than voters on the list
-    .help = Check whether voters were added to the list on the day, and whether the list of the row is the final one.
+    .help = Check whether voters were added to the list on the day, and whether the row uses the final list.
 finding-more-issued-than-received = { $issued } { $issued-plural ->
     [one] ballot was
    *[other] ballots were
@@ -133,7 +133,7 @@ finding-votes-not-a-number = { $cell } is not a whole number.
     .expected = expected a whole number
     .help = Write the figure of the signed protocol with digits only; if all figures are written this way, say how in election.toml.
 finding-votes-written-otherwise = { $cell } is not written as a whole number. If it is one, say so in election.toml: { $setting }.
-    .heading = Number written otherwise
+    .heading = Unexpected number format
     .expected = expected digits only
     .help = Compare the figure with the signed protocol; if all figures of the file are written this way, add the setting to its source.
 finding-votes-too-large = { $cell } is too large: no figure and no sum may be larger than 18446744073709551615.
@@ -146,42 +146,42 @@ finding-row-length = The row has { $cells } { $cells-plural ->
 } instead of { $expected }.
     .heading = Wrong number of cells in the row
     .help = Look for a separator inside a cell that is not in quotes, or for a missing cell. If only empty cells at the end differ, save the file from a spreadsheet.
-finding-row-not-utf8 = The row is not UTF-8 text.
-    .heading = Row is not UTF-8 text
-    .help = Save the file again as UTF-8, or name its encoding: --encoding windows-1251 beside the files, or encoding = "windows-1251" in election.toml.
+finding-row-not-utf8 = The row is not valid UTF-8.
+    .heading = Row is not valid UTF-8
+    .help = Save the file again as UTF-8, or specify its encoding: --encoding windows-1251, or encoding = "windows-1251" in election.toml.
 finding-cell-empty = The cell of column { $column } is empty.
     .heading = Cell empty
     .expected = expected a value
-    .help = Fill the cell from the protocol; if an empty cell of votes means zero in this file, say empty_votes = "zero" in its source.
-finding-name-unusable = The cell of column { $column } holds a control character, such as a line break, and cannot be a name.
-    .heading = A name that cannot be used
-    .expected = expected a name in one line
-    .help = Write the name in one line, without characters that cannot be seen.
+    .help = Fill the cell from the protocol; if an empty vote cell means zero in this file, set empty_votes = "zero" in its source.
+finding-name-unusable = The cell of column { $column } contains a control character, such as a line break, and cannot be a name.
+    .heading = Invalid name
+    .expected = expected a name on one line
+    .help = Write the name on one line, without invisible characters.
 finding-figure-repeated = The figure of { $option } is given again; the first time is at { $first }.
     .heading = Figure repeated
     .help = If both are parts of the figure, name the column in which they differ: parts = "…". Otherwise keep the row of the signed protocol.
 finding-ballot-repeated = Ballot { $ballot } is listed again; the first time is at { $first }.
     .heading = Ballot repeated
-    .help = Find out whether a ballot was scanned or entered twice; the first row counts. If each file numbers its own ballots, leave the numbers out: --column none=N beside the files, or no ballot in [source.columns] of election.toml.
+    .help = Find out whether a ballot was scanned or entered twice; the first row counts. If each file numbers its own ballots, leave the numbers out: --column none=N, or no ballot in [source.columns] of election.toml.
 finding-voter-repeated = This voter has answered before, at { $counted }.
     .heading = A voter answered more than once
-    .help = Say which answer counts: keep = "first", "last" or "every" in the source.
+    .help = Specify which answer counts: keep = "first", "last" or "every" in the source.
 finding-answer-not-counted = This answer is not counted: the same voter's answer at { $counted } is.
     .heading = Another answer of the voter counts
     .help = Nothing to do: keep in the source says which answer counts.
 finding-choice-unknown = { $choice } is not on the ballot paper.
     .heading = Choice unknown
     .expected = expected a name on the ballot paper
-    .help = Correct the spelling, or say whose name it is: with --same beside the files, or in [source.choices] of election.toml.
+    .help = Correct the spelling, or map it to a candidate: with --same, or in [source.choices] of election.toml.
 finding-option-not-on-ballot = { $option } is not on the ballot paper of constituency { $constituency }.
     .heading = Name not on this ballot paper
     .expected = expected no votes
     .help = Check the constituency of the station: this name is not on its ballot paper.
-finding-mark-unknown = { $cell } is not known as a mark, nor as an empty field.
+finding-mark-unknown = { $cell } is not recognised as a mark or as an empty field.
     .heading = Mark unknown
     .expected = expected a mark or its absence
     .help = Look at the ballot, or name the mark in [source.marks].
-finding-quote-unclosed = A quotation mark is opened here and never closed.
+finding-quote-unclosed = The quotation mark here is never closed.
     .heading = Quotation mark never closed
     .help = Close the quotation mark, or double the one that belongs to the text.
 
@@ -190,16 +190,16 @@ finding-station-missing = Station { $station } of the register has no figures.
     .help = Get the protocol of the station; without it the result is not complete.
 finding-constituency-without-stations = Constituency { $constituency } has no station.
     .heading = Constituency without stations
-    .help = Check whether a file is missing, or the constituency is spelt otherwise in the files.
+    .help = Check whether a file is missing, or the constituency is spelt differently in the files.
 finding-region-without-stations = Region { $region } has no station.
     .heading = Region without stations
-    .help = Get the protocols of the region, or correct its name where the files spell it otherwise; without it the result is not that of the country.
+    .help = Get the protocols of the region, or correct its name if the files spell it differently; without it the result does not cover the country.
 finding-one-candidate = Only one candidate is on the ballot paper: { $option }. Since April 2004 the Law on Elections has had such an election put off by up to two months (15 days for an akim), with new nominations.
     .heading = One candidate on the ballot paper
-    .help = Check [[contest.option]]. Where the vote was held all the same, accept this and say by whose decision.
+    .help = Check [[contest.option]]. If the vote was held anyway, accept this and say by whose decision.
 finding-regions-not-listed = The files name only { $found } of the { $regions } regions of that day. The question needs a majority in two thirds of all regions.
     .heading = Not all regions are known
-    .help = List every region of the country in election.toml with [[region]]; those without protocols are named then.
+    .help = List every region of the country in election.toml with [[region]]; those without protocols will then be reported.
 within-constituency = Constituency { $name }. { $said }
 within-region = Region { $name }. { $said }
 within-place = Station { $name }. { $said }
@@ -247,10 +247,10 @@ finding-more-present-than-electors = { $present } { $present-plural ->
     .help = Compare both figures with the minutes of the sitting, and correct the one that is wrong.
 finding-too-many-regions = The files name { $found } regions, but on that day the Republic had only { $regions }. The question needs a majority in two thirds of the regions, so one too many can change the outcome. The files name { $names }.
     .heading = More regions than the Republic had
-    .help = Look for a name that is no region, such as the ballots cast abroad, or for two spellings of one region. Give these ballots the region that they are counted in, or list the regions in election.toml with [[region]].
+    .help = Look for a name that is not a region, such as the ballots cast abroad, or for two spellings of one region. Give these ballots the region that they are counted in, or list the regions in election.toml with [[region]].
 finding-too-many-constituencies = The files name { $found } constituencies, but the law has only { $all }.
     .heading = More constituencies than the law has
-    .help = Look for a name that is no constituency, or for two spellings of one, and give these ballots the constituency that they are counted in.
+    .help = Look for a name that is not a constituency, or for two spellings of one, and give these ballots the constituency that they are counted in.
 finding-runoff-lacks-station = Station { $station } has figures in the first round and none in the runoff.
     .heading = Station missing from the runoff
     .help = Get its ballots or its protocol of the runoff, or correct its name where the two rounds spell it differently. If it took no part, record that the commission accepts this.
@@ -264,7 +264,7 @@ finding-stations-not-as-stated = { $counted } { $counted-plural ->
     [one] is
    *[other] are
 } { $stations }.
-    .heading = Another number of stations than stated
+    .heading = Number of stations differs from that stated
     .help = Get the protocols that are missing, or correct `stations` in election.toml.
 finding-protocol-without-figures = The protocol of station { $station } has no figures yet.
     .heading = Protocol without figures
@@ -274,7 +274,7 @@ finding-total-not-of-rows = The file states a total of { $stated } { $stated-plu
     [one] vote
    *[other] votes
 } for { $option }; its rows add up to { $counted }.
-    .heading = Total other than the sum of its rows
+    .heading = Total differs from the sum of its rows
     .help = Compare the rows and the total with the signed protocols, and correct the one that is wrong; or record that the commission accepts the total as it stands.
 finding-station-sum-of-others = The figures of { $station } are the sum of { $stations } other stations.
     .heading = Station that is a sum of others
@@ -288,11 +288,11 @@ finding-option-without-votes = Nobody voted for { $option }.
 finding-contest-without-rows = The files hold nothing about this vote.
     .heading = Contest without rows
     .help = Fill in the tables of the contest. If it has none, add a source for it, or remove the contest from election.toml.
-finding-check-differs = { $line }: counted { $counted }, the file to check with says { $checked }.
-    .heading = Count differs from the file to check with
+finding-check-differs = { $line }: counted { $counted }, the comparison file says { $checked }.
+    .heading = Count differs from the comparison file
     .help = Compare both files with the signed protocol and correct the one that is wrong.
-finding-check-missing = The file to check with does not have station { $station }.
-    .heading = Station missing from the file to check with
+finding-check-missing = The comparison file does not have station { $station }.
+    .heading = Station missing from the comparison file
     .help = Get the row for comparison; nothing checks this station until then.
 finding-stations-without-region = The election has regions, but { $stations } { $stations-plural ->
     [one] station names
@@ -300,7 +300,7 @@ finding-stations-without-region = The election has regions, but { $stations } { 
 } none.
     .heading = Stations without a region
     .help = Name the column of the region in the source or in the register.
-finding-votes-unchecked = The files give votes and no number of ballots that they could be checked against.
+finding-votes-unchecked = The files give votes but no number of ballots to check them against.
     .heading = Votes that cannot be cross-checked
     .help = If the file has columns for in_boxes, invalid or valid, name them in [source.figures], or in [source.accounts] if the source has a layout.
 finding-rests-on = { $columns ->
@@ -338,7 +338,7 @@ finding-constituencies-not-all = { $all-any ->
     }.
    *[no] The law of that day has no constituencies, but the files have { $found }.
 }
-    .heading = Not the number of constituencies that the law has
+    .heading = Number of constituencies differs from the law
     .help = The result holds for the constituencies in the files. If it is meant for the whole country, check that all files were given.
 finding-second-round-day = The runoff was held on { $date }.
     .heading = Day of the runoff
@@ -350,7 +350,7 @@ finding-stations-not-stated = Not checked: whether any polling station is missin
 
 finding-reading-assumed = { $text }
     .heading = Assumed about the files
-    .help = Check it against the files. If it stands in election.toml as an [[assumption]] or a [[warning]], take it out then.
+    .help = Check it against the files. Then remove it from election.toml, if it is there as an [[assumption]] or a [[warning]].
 
 finding-empty-taken-for-zero = An empty cell for { $option } counts as no votes at { $stations } { $stations-plural ->
     [one] station
@@ -371,9 +371,9 @@ finding-columns-unused = The numbers under { $columns } are not counted, in { $f
    *[other] files
 }.
     .heading = Columns of numbers not used
-    .help = Check whether one of them is a candidate, a list or a line of the protocol; saylau inspect shows what they hold.
+    .help = Check whether one of them is a candidate, a list or a line of the protocol; saylau inspect shows their contents.
 finding-columns-may-be-votes = Nothing under { $columns } is counted. If these are choices, add --column option={ $choices }; if they are not votes, add --column "none={ $positions }", or not_votes = [{ $positions }] to the source in election.toml.
-    .heading = Numbers that nobody counts
+    .heading = Columns that may contain uncounted votes
     .help = If they are choices, run saylau init again with --column, or name them in [source.figures] (with a layout: [source.options]).
 finding-rows-skipped = { $rows } { $rows-plural ->
     [one] row is
@@ -382,14 +382,14 @@ finding-rows-skipped = { $rows } { $rows-plural ->
     [one] line
    *[other] lines
 } { $lines }).
-    .heading = Rows passed over
-    .help = Look at the lines: none of them may be the row of a station.
+    .heading = Rows skipped
+    .help = Check that none of these lines is the row of a station.
 finding-date-lawful = { $matter } (Constitution, Art. { $article }): { $date } is a lawful day; the last one is { $last }.
     .heading = Day of the election is lawful
     .help = Nothing has to be done.
 finding-date-not-lawful = { $matter } (Constitution, Art. { $article }): { $date } is not a lawful day; the last one is { $last }.
     .heading = Day of the election is not lawful
-    .help = Check the dates in [calendar]; what follows from a wrong day is not for the count to say.
+    .help = Check the dates in [calendar]; the count does not decide the consequences of a wrong date.
 finding-date-not-established = { $matter } (Constitution, Art. { $article }): whether { $date } is lawful cannot be established, { $why }{ $missing }.
     .heading = Whether the day of the election is lawful cannot be established
     .help = Give the dates it depends on in [calendar.given].
@@ -403,9 +403,9 @@ finding-version-not-counted = Version { $version } of station { $station } is no
 finding-version-missing = Station { $station } has version { $version }, and not the version that is to be counted.
     .heading = Version to be counted is missing
     .help = Get the version that is to be counted, or choose another rule in [source.versions].
-finding-version-unknown = { $version } is no version of the order given.
+finding-version-unknown = { $version } is not one of the listed versions.
     .heading = Version unknown
-    .expected = expected a version of the order given
+    .expected = expected one of the listed versions
     .help = Correct the version in the row, or add it to the order in [source.versions].
 finding-station-in-two-regions = Station { $station } is in region { $region } here; at { $first } it is in region { $other }.
     .heading = Station in two regions
@@ -415,39 +415,39 @@ finding-rows-of-no-source = { $rows } { $rows-plural ->
     [one] row of the file belongs
    *[other] rows of the file belong
 } to no source in election.toml.
-    .heading = Rows that no source takes
-    .help = Look whether these rows belong to a contest of the election; if they do, add a source for them.
+    .heading = Rows not matched by any source
+    .help = Check whether these rows belong to a contest of the election; if they do, add a source for them.
 finding-contests-passed-over = The file has { $number } other { $number-plural ->
     [one] election, which is
    *[other] elections, which are
 } skipped: { $contests }.
-    .heading = Contests passed over
+    .heading = Contests skipped
     .help = If one of them belongs to the election, add it to election.toml, or name it in [source.contests].
 finding-first-preferences = The ballots are ranked, and only first preferences are counted.
     .heading = Only first preferences counted
-    .help = If first preferences decide, say ranks = "first" in the contest; to count the later ones too, use the rule instant-runoff or stv.
-finding-names-alike = Two names can hardly be told apart: { $names }. If they mean one and the same, correct the file or the settings.
+    .help = If first preferences decide, set ranks = "first" in the contest; to count the later ones too, use the rule instant-runoff or stv.
+finding-names-alike = Two names can hardly be told apart: { $names }. If they are the same name, correct the file or the settings.
     .heading = Names that look alike
     .help = Look at both names letter by letter: a Latin letter may stand for a Cyrillic one.
 finding-contest-not-in-record = The export does not say whether ballot { $ballot } was blank here or did not have this vote.
     .heading = Contest not in the record of a ballot
-    .help = Say in the source what such a record means, or get the records again.
-finding-not-adjudicated = Ballot { $ballot } waits for a person to decide what its marks mean.
-    .heading = Marks not yet decided on
-    .help = Let those who decide on marks look at the ballot, and export the records again.
-finding-check-contradicts-itself = The protocol to check with contradicts itself ({ $relation }): { $figures }.
-    .heading = File to check with contradicts itself
-    .help = Ask whoever made the file to check with; where the counted protocol is right, the file is wrong.
+    .help = Specify in the source what such a record means, or export the records again.
+finding-not-adjudicated = Ballot { $ballot } has marks that await adjudication.
+    .heading = Marks not yet adjudicated
+    .help = Have the ballot adjudicated, and export the records again.
+finding-check-contradicts-itself = The comparison protocol contradicts itself ({ $relation }): { $figures }.
+    .heading = Comparison file contradicts itself
+    .help = Ask the author of the comparison file; if the counted protocol is right, the file is wrong.
 
 finding-few-ballots = The row has { $ballots } { $ballots-plural ->
     [one] ballot
    *[other] ballots
-}, fewer than { $bound }: it may tell how somebody voted.
-    .heading = Fewer ballots than the bound
+}, fewer than { $bound }: it may reveal how somebody voted.
+    .heading = Fewer ballots than the secrecy minimum
     .help = If the row has a neighbour, certify with --merge-small to publish them together. Do not merge in a part; keep its result private instead.
-finding-bound-too-high = min_ballots is { $bound } and counts as { $highest }: a higher bound would hide stations that tell nobody's vote.
-    .heading = A bound that counts as a lower one
-    .help = Write 100 or fewer as min_ballots, such as 10.
+finding-bound-too-high = min_ballots is { $bound } and counts as { $highest }: a higher minimum would hide stations that reveal no votes.
+    .heading = Secrecy minimum is too high
+    .help = Set min_ballots to 100 or less, such as 10.
 finding-rare-paths = { $paths } { $paths-plural ->
     [one] path was
    *[other] paths were
@@ -457,7 +457,7 @@ finding-rare-paths = { $paths } { $paths-plural ->
 finding-one-choice = { $votes-plural ->
     [one] The only vote is
    *[other] All { $votes } votes are
-} for { $option } and no ballot is invalid: the row tells how everybody voted.
+} for { $option } and no ballot is invalid: the row reveals how everybody voted.
     .heading = All ballots for one choice
     .help = If the row has a neighbour, certify with --merge-small to publish them together. Do not merge in a part; keep its result private instead.
 figures-withheld = The station is published in the row { $row } together with others; its figures are withheld.
@@ -466,28 +466,28 @@ finding-ranks-skipped = { $ballots } { $ballots-plural ->
    *[other] ballots leave
 } the first rank in { $name } empty. The second rank then holds the first preference; if that is empty too, the ballot is blank.
     .heading = Ranks skipped
-    .help = Where the rules of the election say otherwise, count these ballots by them.
+    .help = If the rules of the election differ, count these ballots by those rules.
 finding-marks-undecided = { $ballots } { $ballots-plural ->
     [one] ballot
    *[other] ballots
 } of { $name } { $ballots-plural ->
     [one] has
    *[other] have
-} marks on which nobody has decided. These are counted as they were scanned, for the file has no decision on any mark.
+} marks that were not adjudicated. They are counted as scanned, because the file contains no adjudications.
     .heading = Marks counted as they were scanned
-    .help = Ask whoever exported the records whether people still have to look at marks; if so, get the records again afterwards.
+    .help = Ask whoever exported the records whether adjudication is pending; if so, get a new export afterwards.
 finding-votes-each-assumed = A voter has one vote in { $name }, so { $ballots } { $ballots-plural ->
     [one] ballot with more marks is
    *[other] ballots with more marks are
 } spoilt.
     .heading = Number of votes for each voter assumed
-    .help = Say how many votes a voter has: --votes-each N beside the files, or votes_each in election.toml; 1 where ballots with more marks are invalid.
+    .help = Specify how many votes a voter has: --votes-each N, or votes_each in election.toml; 1 if ballots with more marks are invalid.
 finding-ballots-merged = The row stands for { $ballots } { $ballots-plural ->
     [one] ballot
    *[other] ballots
-} of which only the sum is told. They are missing from the count of { $name }, with their votes ({ $votes }).
+} for which only the sum is given. They are missing from the count of { $name }, with their votes ({ $votes }).
     .heading = Only the sum of several ballots given
-    .help = Ask whoever published the file for the result of these ballots, and add it as that of a station of its own.
+    .help = Ask whoever published the file for the result of these ballots, and add it as a separate station.
 finding-snapshot-missing = Ballot { $ballot } has no snapshot { $snapshot }, or more than one, and so none that is current.
     .heading = Current snapshot missing
     .help = Export the records again, so that every ballot has exactly one current snapshot.
@@ -503,13 +503,13 @@ finding-below-altered = The result { $result } is not what its commission signed
 finding-below-later = The result { $result } was written by { $program }, a later version than this one, which cannot read it.
     .heading = Result of a lower commission by a later version
     .help = Count with the later version, or ask the commission to certify with this one.
-finding-below-other-election = The result { $result } was made by another definition: { $difference }.
+finding-below-other-election = The result { $result } uses a different election definition: { $difference }.
     .heading = Result of another election
     .help = All levels count by the same definition: ask the commission to certify by the published one.
 finding-below-other-commission = The result { $result } names another commission, or other keys, than those known here: { $difference }.
     .heading = Result of another commission
     .help = Compare the digest with the one that the commission published before the vote; never take it from the result itself.
-finding-below-unsigned = Nobody of the commission signed the result { $result }; { $must_sign } must sign.{ $foreign-any ->
+finding-below-unsigned = No member of the commission signed the result { $result }; { $must_sign } must sign.{ $foreign-any ->
     [yes] {" "}It has { $foreign } { $foreign-plural ->
     [one] signature
    *[other] signatures
@@ -547,7 +547,7 @@ finding-part-missing = { $vote ->
     .help = Add the result that its commission signed.
 finding-part-repeated = { $part } has two results, { $result } and { $other }, and neither replaces the other.
     .heading = Two results of one part
-    .help = Ask its commission which one holds, and certify from the results again without the other.
+    .help = Ask its commission which one is valid, and certify from the results again without the other.
 finding-part-lacks-option = The result of { $part } has no line for { $options }.
     .heading = Ballot papers of the parts differ
     .help = If a name is spelt in two ways, add --same SPELLING=NAME. If it had no votes there, the commission may accept this.

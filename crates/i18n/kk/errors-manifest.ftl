@@ -49,12 +49,12 @@ majilis-not-kurultai = осы сайлау күні Құрылтай емес, �
 hint-set-kind = `kind = "{ $kind }"` деп көрсетіңіз немесе күнін түзетіңіз
 level-needs-maslikhat = деңгейі тек мәслихатта болады
 hint-remove-level = `level` жолын алып тастаңыз немесе `kind = "maslikhat"` деп жазыңыз
-rule-set-by-law = мұндай дауыс берудің заңы белгілі; мұнда ереженің мағынасы жоқ
+rule-set-by-law = мұндай дауыс берудің ережесі заңмен белгіленген, өз ережеңізді беруге болмайды
 hint-remove-rule = `[contest.rule]` кестесін алып тастаңыз немесе `kind = "custom"` деп жазыңыз
-votes-each-zero = сайлаушының кемінде бір дауысы болады
+votes-each-zero = сайлаушының кемінде бір дауысы болуы керек
 votes-each-fixed = мұндай дауыс беруде сайлаушының бір дауысы бар
 hint-remove-votes-each = `votes_each` жолын алып тастаңыз немесе `kind = "custom"` деп, өз ережесімен жазыңыз
-announced-regions-too-many = { $of } өңірдің мұншасында көпшілік болуы мүмкін емес
+announced-regions-too-many = көпшілік жиналған өңірлер саны барлық өңірлер санынан ({ $of }) артық
 kind-is-nationwide = мұндай дауыс беру бүкіл ел бойынша бір округ болып өтеді
 constituencies-listed-and-found = округтер не тізіммен беріледі, не файлдардан алынады, екеуі бірге емес
 constituencies-missing = мұндай дауыс беру округтерде өтеді, ал бірде-бірі берілмеген
@@ -78,21 +78,21 @@ follows-needs-second-round = басқа дауыс берудің соңынан
 hint-set-round = `round = 2` деп жазыңыз
 lone-second-round = бірінші туры берілмеген екінші тур сайлау күні, бюллетеньдегі екі кандидат арасында өтеді
 hint-add-follows = бұл жолды алып тастаңыз немесе бірінші турдың идентификаторымен `follows = "…"` қосыңыз
-round-out-of-range = тур 1 немесе 2 болады
+round-out-of-range = тур нөмірі 1 немесе 2 болуы керек
 not-first-round = `{ $contest }` мұндай дауыс берудің бірінші туры емес
 decision-duplicate = бұл сұраққа басқа шешім жауап беріп қойған
 decision-for-missing-figure = жетіспейтін санның орнына шешім жүрмейді
-lot-for-legal-question = заңда не айтылғаны жеребемен шешілмейді
+lot-for-legal-question = заңды түсіндіру мәселесі жеребемен шешілмейді
 method-of-other-rule = бұл әдіс басқа ережеге жатады
 hint-expected-one-of = мыналардың бірін жазыңыз: { $known }
-key-unused-in-ranked = бюллетеньдер кезеңдермен саналатын жерде `{ $key }` кілтінің мағынасы жоқ
+key-unused-in-ranked = преференциялық есепте `{ $key }` қолданылмайды
 hint-remove-or-change-rule = оны алып тастаңыз немесе басқа ереже көрсетіңіз
 ranked-from-parts = преференциялық есепке барлық бюллетень бірден керек, оны бөліктерден қосуға болмайды
 hint-ranked-single-manifest = барлық бюллетень файлдарын бір election.toml ішінде, `part` және `[[below]]` қолданбай атаңыз
 ranked-against-all = преференциялық есепте бәріне қарсы дауыстар үшін ереже жоқ
 hint-remove-role = оның `role` кілтін алып тастаңыз: сонда ол кандидат сияқты саналады және жеңе алады
 hint-record-ruling = комиссияның немесе соттың шешімін `by = "ruling"` деп жазыңыз
-decision-incomplete = шешімде кімдер туралы екені және кімдер таңдалғаны аталады
+decision-incomplete = шешімде оның кімдерге қатысты екені және кімдер таңдалғаны көрсетілуі керек
 decision-chose-outsider = шешім `{ $name }` нұсқасын таңдаған, ал ол шешім қозғайтындардың ішінде жоқ
 decision-constituency-missing = шешімде оның қай округ бойынша қабылданғаны айтылмаған
 named-twice = `{ $id }` екі рет аталған
@@ -112,17 +112,17 @@ hint-remove-whitespace = бос орынды алып тастаңыз
 invisible-character = { $what }: көрінбейтін U+{ $code } таңбасы болмауы тиіс
 hint-retype-text = мәтінді онсыз қайта жазыңыз
 noun-name = атау
-placeholder-text = `{ $value }` ештеңе айтпайды; мұнда керегі: { $what }
+placeholder-text = `{ $value }` жарамайды; мұнда көрсету керек: { $what }
 hint-replace-placeholder = толық жазыңыз: { $what }
 hint-write-date = күнді жазыңыз, мысалы 2004-09-19
 no-such-date = мұндай күн жоқ
 time-not-allowed = мұнда уақытсыз, тек күн жазылады
 region-listed-twice = `{ $id }` өңірі тізімде екі рет тұр
-stations-set-by-register = қанша учаске бар екенін тізілім айтады
+stations-set-by-register = учаскелер саны тізілімде анықталған
 hint-remove-stations = `stations` жолын алып тастаңыз
 region-stations-partial = { $regions } өңірдің { $count } өңірі ғана учаскелерінің санын айтады
 hint-region-stations = мұны әр өңір үшін немесе бірінші өңірдің алдында бәріне бірге жазыңыз
-region-stations-overflow = өңірлердің учаскелерін қосу мүмкін емес
+region-stations-overflow = өңірлердегі учаскелердің жалпы саны тым үлкен
 hint-correct-numbers = сандарды түзетіңіз
 region-stations-mismatch = өңірлерде барлығы { $sum } учаске, { $stated } емес
 item-not-found = табылмады: { $what } `{ $name }`
@@ -133,7 +133,7 @@ hint-colour-format = оны `#0d2f6e` сияқты жазыңыз
 hint-add-party = `[[party]]` кестесін қосыңыз
 rule-key-missing = бұл ережеге `{ $key }` керек
 seats-zero = толтырылатын кемінде бір мандат болуы тиіс
-key-unused-in-rule = бұл ережеде `{ $key }` кілтінің мағынасы жоқ
+key-unused-in-rule = бұл ережеде `{ $key }` қолданылмайды
 invalid-threshold = кедергі не `more_than`, не `not_less_than` болады
 hint-share-format = пайызды "7" немесе "7.5" деп, бөлшекті "2/3" деп жазыңыз
 invalid-share = `{ $text }` үлес емес
@@ -144,14 +144,14 @@ skip-rule-invalid = әр ережеде `equals`, `starts_with` және `empty 
 hint-several-skip-rules = мұндай жолдарды танудың бірнеше жолы болса, бірнеше ереже жазыңыз
 skip-text-empty = бос мәтін кез келген жолды өткізіп жіберер еді
 hint-use-empty = бос ұяшық үшін `empty = true` деп жазыңыз
-table-keys-unused = бұл орналасуда `header_rows`, `skip_rows`, `numbers` және `cells` кілттерінің мағынасы жоқ
+table-keys-unused = кестенің бұл құрылымында `header_rows`, `skip_rows`, `numbers` және `cells` қолданылмайды
 protocol-layouts = `wide`, `columns` немесе `long`
 ballot-layouts = `choice`, `marks`, `form` немесе `cvr`
 layout-of-other-kind = мұндай дереккөздің орналасуы: { $layouts }
-key-unused-in-layout = бұл орналасуда `{ $key }` кілтінің мағынасы жоқ
+key-unused-in-layout = кестенің бұл құрылымында `{ $key }` қолданылмайды
 other-contests-needs-column = `other_contests` кілтінің мағынасы дауыс беруді баған атайтын жерде ғана бар
 hint-source-contests = файлдағы барлық дауыс беру оқылады; қайсысы қайсы екенін `[source.contests]` ішінде жазыңыз: "файлдағы атауы" = "дауыс беру"
-contest-in-file-unmapped = `contest_in_file` файлдағы дауыс беруді атайды, ал оның қайсысы екенін `contest` айтпайды
+contest-in-file-unmapped = `contest_in_file` үшін `contest` кілті қажет
 hint-contest-mapping = оны `[source.contests]` ішінде бір жол етіп жазыңыз: "файлдағы атауы" = "дауыс беру"
 contest-named-and-column = дауыс беру не аталады, не бағаннан алынады, екеуі бірге емес
 source-contest-missing = дереккөзде жолдары қай дауыс беруге жататыны айтылмаған
@@ -161,7 +161,7 @@ contest-without-constituencies = `{ $id }` дауыс беруінде окру�
 station-constituencies-missing = `{ $id }` дауыс беруіндегі учаскелердің округтері еш жерде айтылмаған
 hint-constituency-column = `[source.columns]` немесе `[register.columns]` ішіне `constituency` қосыңыз
 layout-column-missing = бұл орналасуға `{ $key }` бағаны керек
-column-zero = бағандар 1-ден саналады
+column-zero = бағандар 1-ден бастап нөмірленеді
 line-column-missing = бұл орналасуға `line`, яғни жолдарды атайтын баған керек
 station-range-reversed = соңғы учаске біріншісінен бұрын тұр
 line-column-among-stations = жолдарды атайтын баған учаскелердің арасында тұр
@@ -179,12 +179,12 @@ version-not-listed = `{ $value }` тізімделген нұсқалардың 
 hint-choose-version = `latest` деп немесе `order` мәндерінің бірін жазыңыз
 only-latest-version = нұсқалар сан немесе күн болса, тек соңғысын таңдауға болады, `{ $value }` емес
 hint-choose-latest = `choose = "latest"` деп жазыңыз
-version-invalid = `{ $value }` бұл реттегі нұсқа емес
+version-invalid = осы `order` үшін `{ $value }` нұсқасы жарамсыз
 version-column-or-value = нұсқа не бағанда тұрады, не бүкіл дереккөзге ортақ
 hint-version-column = не `column = "…"`, не `value = "…"` деп жазыңыз
 version-order-invalid = `{ $text }` мұнда тұра алмайды немесе екі рет тұр
 hint-version-order = нұсқаларды бағандағы жазылуымен, ең ертесінен бастап тізіңіз; немесе `order = "number"` не `"date"` деп жазыңыз
-version-order-missing = бір нұсқада рет болмайды
+version-order-missing = бір нұсқа ретті анықтамайды
 hint-list-versions = нұсқаларды ең ертесінен бастап тізіңіз; немесе `order = "number"` не `"date"` деп жазыңыз
 version-orders-differ = осы дауыс берудің басқа дереккөзінде нұсқалардың реті басқа
 hint-same-order = бір дауыс берудің барлық дереккөзіне бірдей `order` және `choose` беріңіз
@@ -197,19 +197,19 @@ invalid-line-range = жолдар былай жазылады: 3, "3-5" неме
 expected-line-range = жолдар, мысалы 3, "3-5" немесе "7-"
 hint-list-answers = жауаптарды `yes` және `no` рөлдерімен `[[contest.option]]` ретінде тізіңіз
 hint-list-options = оларды `[[contest.option]]` ретінде тізіңіз немесе файлды `layout` кілтінсіз сипаттаңыз
-yes-answer-unknown = сұрақтың қай жауабы «иә» екенін ешбір файл айтпайды
+yes-answer-unknown = файлдарда қай жауаптың «иә» екені көрсетілмеген
 options-listed-and-found = нұсқалар не тізіледі, не файлдардан алынады, екеуі бірге емес
 hint-remove-as-found = `options = "as-found"` жолын немесе нұсқалар кестелерін алып тастаңыз
 layout-needs-options = `{ $id }` нұсқалары файлдардан алынады, ал бұл орналасуға олардың тізімі керек
-source-figures-missing = дереккөз сандарының қайда тұрғанын айтпайды
-source-files-missing = дереккөз қай файлдар туралы екенін айтпайды
+source-figures-missing = дереккөзде сандардың қайда екені көрсетілмеген
+source-files-missing = дереккөзде файлдар көрсетілмеген
 hint-add-files = `files = "results.csv"` қосыңыз, жолы қалтаға қатысты
 hint-add-key-line = { $key } = деп басталатын жол жазыңыз
 voters-per-constituency = бұл дауыс беруде округтер бар, әрқайсысының өз сайлаушылары бар
 hint-entitled-per-constituency = `entitled` мәнін әр `[[contest.constituency]]` ішіне жазыңыз
 date-needs-second-round = жеке күн тек екінші турда болады
 second-round-too-early = екінші тур бірінші турдан ({ $first }) бұрын өте алмайды
-number-keys-unused = бұл орналасуда `numbers` және `cells` мағынасыз
+number-keys-unused = кестенің бұл құрылымында `numbers` және `cells` қолданылмайды
 keep-needs-voter = `keep` үшін `voter` бағандары керек
 question-columns-missing = сұрақта `columns` көрсетілмеген
 question-candidates-mismatch = белгілер, орындар мен ұпайлар үшін әр бағанға `candidates` ішінде бір ат керек; аттар мен басымдықтар үшін олар керек емес

@@ -15,7 +15,7 @@ expected-date-or-time = күтіледі: `2005-03-01` сияқты күн не�
 body-vote-missing = `{ $motion }` мәселесіне `{ $body }` органының дауыс беруі керек
 body-vote-unexpected = `{ $motion }` мәселесі бойынша `{ $body }` органының дауыс беруі жоқ немесе ол екінші рет берілген
 totals-overflow = жиынтық сандар қосуға тым үлкен
-hint-vote-file = дауыс беру қалтасында осындай атауы бар файл болады
+hint-vote-file = дауыс беру қалтасында бұл файл болуы керек
 noun-motion = мәселе
 roll-total-missing = тізімде { $total } есім бар, ал қызметте қанша мүше бары еш жерде айтылмаған
 hint-roll-total = [roll] ішіне `total` немесе --total жазыңыз; не мүшелер тізімінің файлын сонда немесе --roll арқылы көрсетіңіз
@@ -35,18 +35,18 @@ hint-party-columns = бағандар: constituency, option және party
 option-twice-in-constituency = нұсқа округте екі рет тұр
 expected-day-or-never = күтіледі: 2005-03-01 сияқты күн немесе "never"
 expected-day-or-time = күтіледі: 2005-03-01 сияқты күн немесе 2005-03-01T10:00:00 сияқты күн мен сағат
-no-such-time = мұндай сағат жоқ
+no-such-time = мұндай уақыт жоқ
 vote-edition-unsupported = Палаталардың дауыс беру тәртібі тек { $edition } редакциясында белгілі
 hint-set-edition = edition = "{ $edition }" деп жазыңыз
 vote-outside-edition = бұл күні { $in_force_from } мен { $in_force_until } аралығында қолданылған Конституцияның 1998 жылғы редакциясы күшінде болмаған
-hint-force-edition = басқа редакциялардың көпшілігі мұнда жоқ; соған қарамастан осыны қолдану үшін edition = "{ $edition }" немесе --edition { $edition } деп жазыңыз
+hint-force-edition = басқа редакцияларға қолдау көрсетілмейді; соған қарамастан осыны қолдану үшін edition = "{ $edition }" немесе --edition { $edition } деп жазыңыз
 noun-body = орган
 noun-vote-column = дауыс беру
 not-a-file = бұл файл емес
 noun-procedure = рәсім
 noun-state = күй
 state-needs-since = кейінгі күйден басталатын іске `since` керек
-since-needs-state = `state` болмаса, `since` кілтінің мағынасы жоқ
+since-needs-state = `since` үшін `state` кілті қажет
 noun-event = оқиға
 events-after-date = іс осы күннен кейін де жалғасады, { $last } дейін
 state-not-earlier = `{ $name }` іс басталатын күйден бұрын емес

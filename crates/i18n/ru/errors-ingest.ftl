@@ -159,15 +159,15 @@ title-maslikhat = Выборы депутатов маслихата
 title-referendum = Референдум
 title-vote = Голосование
 folder-empty = в папке нет файлов
-workbook-lock-file = этот файл оставила табличная программа, в которой открыта книга
+workbook-lock-file = это файл блокировки, который табличный редактор создаёт для открытой книги
 hint-specify-workbook = назовите саму книгу: { $workbook }
-nothing-to-inspect = нет файла, который можно посмотреть
+nothing-to-inspect = нет файлов для просмотра
 too-many-files = в папке больше { $most } { $most-plural ->
     [one] файла
     [few] файлов
    *[many] файлов
 }
-hint-fewer-files = назовите часть из них
+hint-fewer-files = укажите меньше файлов
 invalid-column-option = `--column { $value }`: ожидается ROLE=COLUMNS, например station=1 или option=5-9; { $meant }роли: { $roles }
 choice-not-needed = для подсчёта не требуется
 choice-rows-are-places = каждая строка – место, а эти столбцы – кандидаты
@@ -489,13 +489,13 @@ xml-wrong-root = корневой элемент — `{ $name }`, а не `{ $ro
 xml-root-unclosed = файл кончается раньше, чем закрыт `{ $root }`
 xml-doctype-forbidden = определение типа документа здесь недопустимо
 xml-after-root = `{ $element }` стоит после корневого элемента
-xml-no-open-element = ни один элемент не открыт
+xml-no-open-element = лишний закрывающий тег
 xml-depth-limit = элементы вложены глубже, чем на { $deepest } уровней
 xml-unknown-entity = сущность `&{ $name };` неизвестна
 cvr-manifest-missing = рядом с бюллетенями нет `{ $manifest }`, где сказано, что значат их числа
 hint-whole-export = назовите всю выгруженную папку или её архив
 file-changed-during-read = файл изменился во время чтения
-hint-read-again = прочитайте его заново, когда в него никто не пишет
+hint-read-again = повторите, когда запись в файл закончится
 cvr-expected = здесь нужны записи бюллетеней в том виде, в каком их выгружает система голосования
 cvr-too-few-columns = форма читается из столбца { $column }, а в файле { $columns } { $columns-plural ->
     [one] столбец
@@ -515,16 +515,16 @@ cvr-header-too-wide = в заголовке { $named } { $named-plural ->
 }, а ни в одной строке нет больше { $most }
 hint-quote-title = название с запятой нужно взять в кавычки: "Levy, 2 mills"
 cvr-empty = в файле нет записей бюллетеней
-hint-cvr-element = они стоят в `CVR`
+hint-cvr-element = они должны находиться в `CVR`
 cvr-version-unsupported = версия `{ $version }` формата NIST SP 1500-103 неизвестна, известна только 1.0
 blt-names-not-utf8 = имена записаны не в UTF-8
 hint-specify-encoding = укажите кодировку файла, например --encoding windows-1252
 hint-blt-ballot-line = запишите бюллетени с одним порядком в одну строку, например `17 3 1 2 0`
 blt-line-unterminated = эта строка бюллетеней не кончается нулём
 hint-blt-truncated = возможно, файл оборван: за бюллетенями должна идти строка с одним 0, а затем имена
-blt-end-missing = у бюллетеней нет конца
+blt-end-missing = нет метки конца бюллетеней
 hint-blt-early-end = если соединены два файла, укажите каждый отдельно; иначе уберите 0, который слишком рано завершает бюллетени
-blt-ballots-after-end = эти бюллетени стоят после конца бюллетеней
+blt-ballots-after-end = эти бюллетени идут после метки конца бюллетеней
 hint-blt-names = после этой строки запишите каждое имя в отдельной строке, по порядку номеров
 blt-name-ambiguous = второй текст в строке имён может быть и кандидатом, и партией
 blt-name-count = в файле { $candidates } { $candidates-plural ->

@@ -57,12 +57,12 @@ majilis-not-kurultai = в день этих выборов избирается 
 hint-set-kind = укажите `kind = "{ $kind }"` или исправьте дату
 level-needs-maslikhat = уровень есть только у маслихата
 hint-remove-level = уберите `level` или укажите `kind = "maslikhat"`
-rule-set-by-law = закон о таком голосовании известен; правило здесь не имеет смысла
+rule-set-by-law = правило такого голосования установлено законом, задать своё нельзя
 hint-remove-rule = уберите `[contest.rule]` или укажите `kind = "custom"`
-votes-each-zero = у избирателя есть хотя бы один голос
+votes-each-zero = у избирателя должен быть хотя бы один голос
 votes-each-fixed = в таком голосовании у избирателя один голос
 hint-remove-votes-each = уберите `votes_each` или укажите `kind = "custom"` со своим правилом
-announced-regions-too-many = из { $of } регионов большинство не может быть в стольких
+announced-regions-too-many = регионов с большинством больше, чем всего регионов ({ $of })
 kind-is-nationwide = такое голосование проходит по всей стране как одному округу
 constituencies-listed-and-found = округа либо перечислены, либо берутся из файлов, но не то и другое
 constituencies-missing = такое голосование проходит по округам, а не указан ни один
@@ -75,7 +75,7 @@ hint-add-constituency-options = добавьте `[[contest.constituency.option]
 option-listed-twice = вариант `{ $id }` стоит в бюллетене дважды
 option-id-reserved = `{ $id }` — название строки протокола
 hint-rename-option = дайте варианту другой идентификатор
-answer-without-question = вариант `{ $id }` — ответ, а вопроса это голосование не задаёт
+answer-without-question = вариант `{ $id }` является ответом, но это голосование не по вопросу
 answer-role-missing = варианту `{ $id }` вопроса нужна роль `yes` или `no`
 option-role-duplicate = у варианта `{ $id }` та же роль, что у другого варианта бюллетеня
 registration-zero = порядок регистрации считают с 1; у `{ $id }` стоит 0
@@ -86,21 +86,21 @@ follows-needs-second-round = за другим голосованием след
 hint-set-round = укажите `round = 2`
 lone-second-round = второй тур без первого проходит в день выборов между двумя кандидатами из его бюллетеня
 hint-add-follows = уберите эту строку или добавьте `follows = "…"` с идентификатором первого тура
-round-out-of-range = тур — это 1 или 2
+round-out-of-range = номер тура должен быть 1 или 2
 not-first-round = `{ $contest }` не первый тур такого голосования
 decision-duplicate = на этот вопрос уже отвечает другое решение
 decision-for-missing-figure = недостающее число нельзя заменить решением
-lot-for-legal-question = что говорит закон, жребием не решают
+lot-for-legal-question = вопрос о толковании закона нельзя решить жребием
 method-of-other-rule = этот метод относится к другому правилу
 hint-expected-one-of = укажите одно из: { $known }
-key-unused-in-ranked = `{ $key }` не имеет смысла там, где ранжированные бюллетени считают по раундам
+key-unused-in-ranked = `{ $key }` не применяется при преференциальном подсчёте
 hint-remove-or-change-rule = уберите его или укажите другое правило
 ranked-from-parts = для преференциального подсчёта нужны все бюллетени сразу, из частей его не сложить
 hint-ranked-single-manifest = укажите файлы всех бюллетеней в одном election.toml, без `part` и `[[below]]`
 ranked-against-all = в преференциальном подсчёте нет правила для голосов против всех
 hint-remove-role = уберите `role`: тогда эта строка считается как кандидат и может победить
 hint-record-ruling = запишите решение комиссии или суда с `by = "ruling"`
-decision-incomplete = в решении названы те, о ком оно, и те, кого оно выбрало
+decision-incomplete = в решении нужно указать и тех, кого оно касается, и выбранных
 decision-chose-outsider = решение выбрало `{ $name }`, а его нет среди тех, о ком оно
 decision-constituency-missing = в решении не сказано, по какому округу оно принято
 named-twice = `{ $id }` назван дважды
@@ -120,13 +120,13 @@ hint-remove-whitespace = уберите пробел
 invisible-character = { $what }: невидимый символ U+{ $code } недопустим
 hint-retype-text = напишите текст заново без него
 noun-name = название
-placeholder-text = `{ $value }` ничего не говорит; здесь нужно указать: { $what }
+placeholder-text = `{ $value }` не подходит; здесь нужно указать: { $what }
 hint-replace-placeholder = напишите полностью: { $what }
 hint-write-date = напишите день, например 2004-09-19
 no-such-date = такого дня нет
 time-not-allowed = здесь нужен только день, без времени
 region-listed-twice = регион `{ $id }` указан дважды
-stations-set-by-register = сколько участков, говорит реестр
+stations-set-by-register = число участков уже определено реестром
 hint-remove-stations = уберите `stations`
 region-stations-partial = число участков указано только у { $count } из { $regions } { $regions-plural ->
     [one] региона
@@ -134,7 +134,7 @@ region-stations-partial = число участков указано тольк�
    *[many] регионов
 }
 hint-region-stations = укажите это для каждого региона или перед первым регионом для всех вместе
-region-stations-overflow = участки регионов не складываются
+region-stations-overflow = сумма участков в регионах слишком велика
 hint-correct-numbers = исправьте числа
 region-stations-mismatch = в регионах вместе { $sum } { $sum-plural ->
     [one] участок
@@ -149,7 +149,7 @@ hint-colour-format = запишите его так: `#0d2f6e`
 hint-add-party = добавьте таблицу `[[party]]`
 rule-key-missing = этому правилу нужен ключ `{ $key }`
 seats-zero = должен замещаться хотя бы один мандат
-key-unused-in-rule = в этом правиле `{ $key }` не имеет смысла
+key-unused-in-rule = `{ $key }` не применяется в этом правиле
 invalid-threshold = барьер — это либо `more_than`, либо `not_less_than`
 hint-share-format = напишите проценты как "7" или "7.5", а дробь как "2/3"
 invalid-share = `{ $text }` не доля
@@ -160,14 +160,14 @@ skip-rule-invalid = в каждом правиле нужно ровно одн�
 hint-several-skip-rules = если такие строки узнают по-разному, напишите несколько правил
 skip-text-empty = с пустым текстом пропускалась бы любая строка
 hint-use-empty = для пустой ячейки напишите `empty = true`
-table-keys-unused = `header_rows`, `skip_rows`, `numbers` и `cells` в этом расположении не имеют смысла
+table-keys-unused = `header_rows`, `skip_rows`, `numbers` и `cells` не применяются при этой структуре таблицы
 protocol-layouts = `wide`, `columns` или `long`
 ballot-layouts = `choice`, `marks`, `form` или `cvr`
 layout-of-other-kind = расположение такого источника: { $layouts }
-key-unused-in-layout = в этом расположении `{ $key }` не имеет смысла
+key-unused-in-layout = `{ $key }` не применяется при этой структуре таблицы
 other-contests-needs-column = `other_contests` имеет смысл, только если голосование названо в столбце
 hint-source-contests = читаются все голосования файла; укажите в `[source.contests]`, какое из них какое: "название в файле" = "голосование"
-contest-in-file-unmapped = `contest_in_file` называет голосование файла, а `contest` не говорит, какое это
+contest-in-file-unmapped = для `contest_in_file` нужен ключ `contest`
 hint-contest-mapping = запишите его строкой в `[source.contests]`: "название в файле" = "голосование"
 contest-named-and-column = голосование либо названо, либо берётся из столбца, но не то и другое
 source-contest-missing = в источнике не сказано, к какому голосованию относятся его строки
@@ -177,11 +177,11 @@ contest-without-constituencies = в голосовании `{ $id }` нет ок
 station-constituencies-missing = нигде не сказано, к каким округам относятся участки в `{ $id }`
 hint-constituency-column = добавьте `constituency` в `[source.columns]` или в `[register.columns]`
 layout-column-missing = этому расположению нужен столбец `{ $key }`
-column-zero = столбцы считают с 1
+column-zero = столбцы нумеруются с 1
 line-column-missing = этому расположению нужен `line` — столбец, который называет строки
 station-range-reversed = последний участок стоит раньше первого
 line-column-among-stations = столбец, который называет строки, стоит среди участков
-header-rows-unused = в этом расположении `header_rows` не имеет смысла: каждая строка либо строка протокола, либо не используется
+header-rows-unused = `header_rows` не применяется при этой структуре таблицы: каждая строка либо строка протокола, либо не используется
 alias-is-identifier = `{ $spelling }` само является идентификатором другого варианта
 alias-ambiguous = у `{ $text }` было бы два значения
 source-counted-twice = `{ $id }` подсчитывалось бы и по протоколам, и по бюллетеням
@@ -195,12 +195,12 @@ version-not-listed = `{ $value }` нет среди перечисленных �
 hint-choose-version = напишите `latest` или одно из значений `order`
 only-latest-version = из версий, которые являются числами или датами, можно выбрать только последнюю, а не `{ $value }`
 hint-choose-latest = напишите `choose = "latest"`
-version-invalid = `{ $value }` не версия этого порядка
+version-invalid = `{ $value }` не подходит как версия при таком `order`
 version-column-or-value = версия либо стоит в столбце, либо одна на весь источник
 hint-version-column = напишите либо `column = "…"`, либо `value = "…"`
 version-order-invalid = `{ $text }` не может здесь стоять или стоит здесь дважды
 hint-version-order = перечислите версии так, как они стоят в столбце, начиная с самой ранней; или напишите `order = "number"` или `"date"`
-version-order-missing = у одной версии нет порядка
+version-order-missing = одна версия не задаёт порядка
 hint-list-versions = перечислите версии, начиная с самой ранней; или напишите `order = "number"` или `"date"`
 version-orders-differ = в другом источнике этого голосования у версий другой порядок
 hint-same-order = укажите во всех источниках одного голосования одинаковые `order` и `choose`
@@ -213,19 +213,19 @@ invalid-line-range = строки пишутся так: 3, "3-5" или "7-"
 expected-line-range = строки, например 3, "3-5" или "7-"
 hint-list-answers = перечислите ответы как `[[contest.option]]` с ролями `yes` и `no`
 hint-list-options = перечислите их как `[[contest.option]]` или опишите файл без `layout`
-yes-answer-unknown = ни один файл не говорит, какой ответ на вопрос означает «да»
+yes-answer-unknown = в файлах не указано, какой ответ означает «да»
 options-listed-and-found = варианты либо перечислены, либо берутся из файлов, но не то и другое
 hint-remove-as-found = уберите `options = "as-found"` или таблицы вариантов
 layout-needs-options = варианты `{ $id }` берутся из файлов, а этому расположению нужен их список
-source-figures-missing = источник не говорит, где стоят его числа
-source-files-missing = источник не говорит, о каких он файлах
+source-figures-missing = в источнике не указано, где находятся числа
+source-files-missing = в источнике не указаны файлы
 hint-add-files = добавьте `files = "results.csv"`, относительно папки
 hint-add-key-line = напишите строку, которая начинается с { $key } =
 voters-per-constituency = в этом голосовании есть округа, и у каждого свои избиратели
 hint-entitled-per-constituency = укажите `entitled` в каждой таблице `[[contest.constituency]]`
 date-needs-second-round = свой день бывает только у второго тура
 second-round-too-early = второй тур не может пройти раньше первого, { $first }
-number-keys-unused = в этой раскладке `numbers` и `cells` не имеют смысла
+number-keys-unused = `numbers` и `cells` не применяются при этой структуре таблицы
 keep-needs-voter = для `keep` нужны столбцы `voter`
 question-columns-missing = у вопроса не указаны `columns`
 question-candidates-mismatch = для отметок, мест и баллов нужно по одному имени в `candidates` на каждый столбец; для имён и предпочтений они не нужны

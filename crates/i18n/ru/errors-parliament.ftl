@@ -15,7 +15,7 @@ expected-date-or-time = ожидается дата, например `2005-03-0
 body-vote-missing = вопросу `{ $motion }` нужно голосование органа `{ $body }`
 body-vote-unexpected = у органа `{ $body }` нет голосования по вопросу `{ $motion }` или оно указано дважды
 totals-overflow = итоги слишком велики, чтобы их сложить
-hint-vote-file = в папке голосования лежит файл с таким именем
+hint-vote-file = этот файл обязателен в папке голосования
 noun-motion = вопрос
 roll-total-missing = в списке { $total } имён, а сколько членов в должности, нигде не сказано
 hint-roll-total = напишите `total` в [roll] или --total; либо назовите там или через --roll файл со списком членов
@@ -35,18 +35,18 @@ hint-party-columns = столбцы: constituency, option и party
 option-twice-in-constituency = вариант стоит в округе дважды
 expected-day-or-never = ожидается день, например 2005-03-01, или "never"
 expected-day-or-time = ожидается день, например 2005-03-01, или день и час, например 2005-03-01T10:00:00
-no-such-time = такого часа нет
+no-such-time = такого времени нет
 vote-edition-unsupported = голосования Палат известны только в редакции { $edition }
 hint-set-edition = напишите edition = "{ $edition }"
 vote-outside-edition = в этот день не действовала редакция Конституции 1998 года, которая была в силе с { $in_force_from } по { $in_force_until }
-hint-force-edition = большинства других редакций здесь нет; чтобы всё же применить эту, напишите edition = "{ $edition }" или --edition { $edition }
+hint-force-edition = другие редакции не поддерживаются; чтобы всё же применить эту, напишите edition = "{ $edition }" или --edition { $edition }
 noun-body = орган
 noun-vote-column = голосование
 not-a-file = это не файл
 noun-procedure = процедура
 noun-state = состояние
 state-needs-since = делу, которое начинается с более позднего состояния, нужен `since`
-since-needs-state = `since` не имеет смысла без `state`
+since-needs-state = для `since` нужен ключ `state`
 noun-event = событие
 events-after-date = дело продолжается и после этого дня, до { $last }
 state-not-earlier = `{ $name }` не предшествует состоянию, с которого начинается дело

@@ -8,7 +8,7 @@ hint-known-keys = { $meant }ключи: { $known }
 hint-write-one-of = { $meant }напишите одно из: { $known }
 hint-write-example = напишите { $example }
 path-has-no-sheets = `{ $path }` — не книга с несколькими листами
-path-has-no-folder = `{ $path }` не лежит ни в какой папке выборов
+path-has-no-folder = `{ $path }` не находится во вложенной папке выборов
 pattern-needs-wildcard = в образце нужна одна `*` на месте нужной части
 path-pattern-mismatch = `{ $part }` из `{ $path }` написано не по образцу `{ $pattern }`
 of-file-name = из имени файла
@@ -37,7 +37,7 @@ hint-save-table = сохраните таблицу из него как кни�
 zip-has-no-sheets = нет листа `{ $sheet }`: файл — архив zip, а не книга электронной таблицы
 hint-unpack-workbook = распакуйте его и назовите книгу из него
 zip-path-escapes = путь `{ $member }` в архиве указывает за его пределы
-hint-ask-sender = спросите того, кто составил архив, почему так
+hint-ask-sender = уточните этот путь у автора архива
 zip-member-encrypted = файл `{ $member }` в архиве зашифрован
 hint-unpack-encrypted = распакуйте архив с его паролем и назовите файл из него
 zip-member-not-found = в архиве нет файла `{ $asked }`
@@ -48,10 +48,10 @@ zip-member-ambiguous = в архиве { $many } { $many-plural ->
    *[many] подходящих файлов
 }
 hint-select-member = если они составляют одно целое, распакуйте архив и назовите их все; иначе назовите один через `--member` или `member = "…"`: { $list }
-zip-method-unsupported = файл `{ $member }` в архиве сжат способом, который не читается: { $method }
+zip-method-unsupported = файл `{ $member }` в архиве сжат неподдерживаемым способом: { $method }
 hint-use-deflate = сожмите его обычным способом, deflate, или распакуйте
 zip-checksum-mismatch = данные zip повреждены: длина файла не та, что указана в архиве, или контрольная сумма другая
-hint-max-bytes = если файл такой, каким должен быть, разрешите больше через `--max-bytes`
+hint-max-bytes = если такой размер ожидаем, увеличьте предел через `--max-bytes`
 too-many-columns = в таблице больше { $most_columns } столбцов
 header-too-long = строка заголовка таблицы длиннее { $longest_header } байт
 hint-remove-columns = уберите ненужные столбцы или назовите нужные в election.toml
@@ -73,7 +73,7 @@ noun-parquet = файл Parquet
 noun-image = изображение
 noun-web-page = веб-страница
 hint-convert-to-table = откройте её в программе электронных таблиц и сохраните как CSV или как книгу
-compressed-not-text = то, что упаковано в этом файле, не текст
+compressed-not-text = сжатый файл не содержит текста
 hint-unpack-file = распакуйте файл и назовите то, что в нём
 not-a-table = это не таблица, а { $what }
 xls-truncated = она обрывается
@@ -94,7 +94,7 @@ sheet-not-found = нет листа `{ $asked }`
 hint-known-sheets = { $meant }листы: { $listed }
 sheets-ambiguous = листы `{ $first }` и `{ $others }` начинаются с одного и того же столбца
 hint-source-per-sheet = чтобы посчитать все, напишите для каждого источник с `sheet = "…"`; чтобы посмотреть один из них, назовите его параметром --sheet
-workbook-empty = в листах книги ничего нет
+workbook-empty = все листы книги пусты
 ods-damaged = книга ods повреждена: { $why }
 ods-invalid-repeat = `{ $number }` не число ячеек
 ods-truncated-sheet = она обрывается посередине листа
@@ -106,10 +106,10 @@ cell-out-of-order = ячейка { $cell } стоит не по порядку
 hint-resave-workbook = сохраните книгу заново в программе электронных таблиц
 xls-sheets-overlap = два её листа накладываются друг на друга
 xls-formulas-overlap = две её формулы накладываются друг на друга
-xls-two-string-tables = в ней две таблицы текстов
-xls-string-table-fragmented = её таблица текстов состоит из слишком многих частей
+xls-two-string-tables = в ней две таблицы общих строк
+xls-string-table-fragmented = её таблица общих строк состоит из слишком многих частей
 xls-names-too-long = формулы её имён слишком длинные
-zstd-checksum-mismatch = контрольная сумма одного из кадров другая
+zstd-checksum-mismatch = контрольная сумма кадра не совпадает
 file-empty = файл пуст
 header-truncated = файл кончается посередине заголовка
 header-quote-unclosed = кавычка в заголовке не закрыта
@@ -164,7 +164,7 @@ row-cell-count = в строке { $cells } { $cells-plural ->
    *[many] ячеек
 } вместо { $expected }
 xml-element-unclosed = файл кончается раньше, чем закрыт `{ $element }`
-hint-xml-each = `each` называет элемент, который служит строкой, после того, в котором он стоит: each = "ReportingUnitVotes/Selection"
+hint-xml-each = `each` задаёт элемент строки вместе с родительским: each = "ReportingUnitVotes/Selection"
 xml-too-deep = элементы вложены слишком глубоко
 xml-element-not-found = в файле нет элемента `{ $each }`
 file-not-archive = нет файла `{ $member }`: это не архив

@@ -38,10 +38,10 @@ fn invalid_calendar_is_reported_with_location() {
     let regular = "[calendar]\noccasion = \"regular\"\n";
     for (line, column, message) in [
         ("given.majilis-began = 1999-12-01\n", 7, "there is no date `majilis-began`"),
-        ("given.majilis-term-began = \"soon\"\n", 28, "`soon` is no date"),
-        ("given.majilis-term-began = 1999\n", 28, "`1999` is no date"),
-        ("given.majilis-term-began = 1999-12-01T10:00:00+05:00\n", 28, "`1999-12-01T10:00:00+05:00` is no date"),
-        ("given.majilis-term-began = 10:00:00\n", 28, "`10:00:00` is no date"),
+        ("given.majilis-term-began = \"soon\"\n", 28, "`soon` is not a date"),
+        ("given.majilis-term-began = 1999\n", 28, "`1999` is not a date"),
+        ("given.majilis-term-began = 1999-12-01T10:00:00+05:00\n", 28, "`1999-12-01T10:00:00+05:00` is not a date"),
+        ("given.majilis-term-began = 10:00:00\n", 28, "`10:00:00` is not a date"),
     ] {
         let error = calendar_error(&format!("{regular}{line}"));
         assert_eq!((error.line(), error.column()), (Some(10), Some(column)), "{line}");

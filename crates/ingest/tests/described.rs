@@ -256,7 +256,7 @@ fn reports_incomplete_description() {
         (error.line().unwrap_or(0), error.message().to_owned())
     };
     let line = |source: &str| load_error(source).0;
-    assert_eq!(load_error("columns = { station = \"s\" }\n").1, "the source does not say where its figures stand");
+    assert_eq!(load_error("columns = { station = \"s\" }\n").1, "the source does not say where its figures are");
     assert_eq!(line("columns = { station = \"s\", votes = \"Vote 1\" }\n"), 13);
     assert_eq!(
         load_error("columns = { station = \"s\" }\nfigures = { A = \"Votes*\" }\n").1,

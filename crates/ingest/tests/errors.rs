@@ -117,7 +117,7 @@ fn rejects_column_used_twice() {
 fn duplicate_header_error_lists_positions() {
     let error = csv_error("station,есеп,b,c,a,c\n1,1,2,3,4,5\n".as_bytes());
     assert_eq!(location(&error), (ErrorKind::ColumnRepeated, "p.csv", 1, 20));
-    assert_eq!(error.help_text(), Some("name the column by its position; the header stands at 4, 6"));
+    assert_eq!(error.help_text(), Some("refer to the column by its position; the header appears at 4, 6"));
 }
 
 #[test]
@@ -130,7 +130,7 @@ fn named_column_requires_header() {
 fn invalid_file_path_is_reported_with_location() {
     let files = |name: &str| error_after_replace("[\"p.csv\"]", &format!("[\"p.csv\", \"{name}\"]"));
     assert_eq!(location(&files("q.csv")), (ErrorKind::Missing, "election.toml", 11, 19));
-    assert_eq!(files("q.csv").help_text(), Some("did you mean `p.csv`? the folder holds: p.csv"));
+    assert_eq!(files("q.csv").help_text(), Some("did you mean `p.csv`? the folder contains: p.csv"));
     assert_eq!(location(&files("q-*.csv")), (ErrorKind::Missing, "election.toml", 11, 19));
     assert_eq!(location(&files("../p.csv")), (ErrorKind::Outside, "election.toml", 11, 19));
     assert_eq!(location(&files("/p.csv")), (ErrorKind::Outside, "election.toml", 11, 19));
@@ -227,43 +227,37 @@ fn reports_location_of_inconsistent_setting() {
     for (from, to, line, column, message) in [
         ("id = \"test\"", "id = \"\"", 1, 6, "an identifier cannot be empty"),
         ("id = \"test\"", "id = \"a\\nb\"", 1, 6, "an identifier cannot contain a control character"),
-        ("date = 2004-09-19", "date = 2004-09-19T10:00:00", 2, 8, "a day is enough here, without a time"),
+        ("date = 2004-09-19", "date = 2004-09-19T10:00:00", 2, 8, "expected a date without a time"),
         ("{ id = \"b\" }", "{ id = \"a\" }", 7, 32, "the option `a` is on the ballot paper twice"),
-        ("{ id = \"b\" }", "{ id = \"invalid\" }", 7, 32, "`invalid` is the name of a line of the protocol"),
-        (
-            "{ id = \"b\" }",
-            "{ id = \"b\", registered = 0 }",
-            7,
-            32,
-            "the places of registration are counted from 1; `b` has 0",
-        ),
+        ("{ id = \"b\" }", "{ id = \"invalid\" }", 7, 32, "`invalid` is reserved for a line of the protocol"),
+        ("{ id = \"b\" }", "{ id = \"b\", registered = 0 }", 7, 32, "registration order starts at 1, but `b` has 0"),
         (
             "{ id = \"b\" }",
             "{ id = \"b\", role = \"yes\" }",
             7,
             32,
-            "the option `b` is an answer, and the contest asks no question",
+            "the option `b` is an answer, but the contest is not a question",
         ),
         (options, "", 5, 6, "the contest has no candidate or list on its ballot paper"),
         (kind, "kind = \"referendum\"", 7, 18, "the option `a` of a question needs the role `yes` or `no`"),
-        (kind, "kind = \"custom\"", 6, 8, "a custom contest needs its rule"),
-        (kind, "kind = \"senate\"", 6, 8, "this kind of contest is held in constituencies, and none is listed"),
+        (kind, "kind = \"custom\"", 6, 8, "a custom contest needs a rule"),
+        (kind, "kind = \"senate\"", 6, 8, "this kind of contest is held in constituencies, but none is listed"),
         (
             kind,
             "kind = \"majilis-list\"\nconstituencies = \"as-found\"",
             7,
             18,
-            "this kind of contest is held in the nation as one constituency",
+            "this kind of contest treats the whole nation as one constituency",
         ),
-        (kind, "kind = \"majilis-list\"\nround = 3", 7, 9, "a round is 1 or 2"),
+        (kind, "kind = \"majilis-list\"\nround = 3", 7, 9, "the round must be 1 or 2"),
         (
             kind,
             "kind = \"majilis-list\"\nround = 2\ndate = 2004-10-03",
             8,
             8,
-            "without its first round, a second round is held on the day of the election, between the two on its ballot paper",
+            "a second round without its first round uses the date of the election and the two candidates on its ballot paper",
         ),
-        (kind, "kind = \"majilis-list\"\nfollows = \"x\"", 7, 11, "only a second round follows another contest"),
+        (kind, "kind = \"majilis-list\"\nfollows = \"x\"", 7, 11, "only a second round can follow another contest"),
         (kind, "kind = \"majilis-list\"\nround = 2\nfollows = \"list\"", 8, 11, "there is no contest `list`"),
         (
             kind,
@@ -279,7 +273,7 @@ fn reports_location_of_inconsistent_setting() {
             "columns.contest = 1\ncolumns.station",
             13,
             19,
-            "the contest is either named or taken from a column, not both",
+            "the contest can be named or taken from a column, but not both",
         ),
         ("columns.station", "options.z = 1\ncolumns.station", 13, 9, "there is no option `z`"),
         (
@@ -294,7 +288,7 @@ fn reports_location_of_inconsistent_setting() {
             "layout = \"marks\"",
             10,
             10,
-            "the layout of this kind of source is `wide`, `columns` or `long`",
+            "the layout of this kind of source must be `wide`, `columns` or `long`",
         ),
         ("layout = \"wide\"", "layout = \"long\"", 13, 1, "this layout needs the column `option`"),
     ] {
@@ -345,13 +339,13 @@ fn rule_error(rule: &str) -> Error {
 fn rejects_invalid_custom_rule() {
     for (text, line, column, message) in [
         ("rule = \"plurality\"", 9, 8, "this rule needs `seats`"),
-        ("rule = \"plurality\"\nseats = 0", 10, 9, "there must be a seat to fill"),
-        ("rule = \"plurality\"\nseats = 1\nrunoff = true", 11, 10, "`runoff` has no meaning in this rule"),
+        ("rule = \"plurality\"\nseats = 0", 10, 9, "there must be at least one seat"),
+        ("rule = \"plurality\"\nseats = 1\nrunoff = true", 11, 10, "`runoff` does not apply to this rule"),
         (
             "rule = \"majority\"\nbase = \"valid\"\nrunoff = true\nbar = {}",
             12,
             7,
-            "a threshold (`bar`) is either `more_than` or `not_less_than`",
+            "a threshold (`bar`) needs exactly one of `more_than` and `not_less_than`",
         ),
         (
             "rule = \"majority\"\nbase = \"valid\"\nrunoff = true\nbar.more_than = \"half\"",
@@ -363,13 +357,13 @@ fn rejects_invalid_custom_rule() {
             "rule = \"majority\"\nbase = \"valid\"\nrunoff = true\nbar.more_than = \"101\"",
             12,
             17,
-            "a share cannot be more than the whole",
+            "a share cannot exceed 100%",
         ),
         (
             "rule = \"majority\"\nbase = \"valid\"\nrunoff = true\nbar.more_than = \"1/0\"",
             12,
             17,
-            "a fraction needs a denominator other than zero",
+            "the denominator cannot be zero",
         ),
     ] {
         let error = rule_error(text);
@@ -396,13 +390,13 @@ fn rejects_decision_with_invalid_references() {
     assert_eq!(decision("\"lists\"", "\"liste\""), expected("there is no contest `liste`", 15, 11));
     assert_eq!(
         decision("among = [\"a\"", "among = [\"z\""),
-        expected("the decision chose `a`, who is not among those it is about", 18, 11)
+        expected("the decision chose `a`, who is not among those it concerns", 18, 11)
     );
     assert_eq!(decision("\"b\"]", "\"z\"]"), expected("there is no option `z`", 17, 15));
     assert_eq!(decision("\"b\"]", "\"a\"]"), expected("`a` is named twice", 17, 15));
     assert_eq!(
         decision("\"seat\"", "\"missing-figure\""),
-        expected("no decision can stand for a missing figure", 16, 12)
+        expected("a decision cannot replace a missing figure", 16, 12)
     );
     assert_eq!(
         decision("question", "constituency = \"x\"\nquestion"),
@@ -446,10 +440,10 @@ fn rejects_overflowing_vote_sum() {
 #[test]
 fn rejects_invisible_characters_in_names() {
     for (id, message) in [
-        ("a ", "the identifier `a ` begins or ends with white space"),
-        ("\\u00a0a", "the identifier `\u{a0}a` begins or ends with white space"),
-        ("a\\u200b", "an identifier cannot hold the character U+200B, which cannot be seen"),
-        ("a\\u202e", "an identifier cannot hold the character U+202E, which cannot be seen"),
+        ("a ", "the identifier `a ` begins or ends with whitespace"),
+        ("\\u00a0a", "the identifier `\u{a0}a` begins or ends with whitespace"),
+        ("a\\u200b", "an identifier cannot contain the invisible character U+200B"),
+        ("a\\u202e", "an identifier cannot contain the invisible character U+202E"),
     ] {
         let error = error_after_replace("option = [{ id = \"a\" }", &format!("option = [{{ id = \"{id}\" }}"));
         assert_eq!(location(&error), (ErrorKind::Setting, "election.toml", 7, 18), "{id}");
@@ -458,7 +452,7 @@ fn rejects_invisible_characters_in_names() {
     for (name, character) in
         [("x\\u202ey", "U+202E"), ("x\\u2066", "U+2066"), ("x\\ny", "U+000A"), ("\\u001b[1m", "U+001B")]
     {
-        let message = format!("a name cannot hold the character {character}, which cannot be seen");
+        let message = format!("a name cannot contain the invisible character {character}");
         let error = error_after_replace("title = \"Test\"", &format!("title = {{ ru = \"{name}\" }}"));
         assert_eq!(
             (location(&error), error.message()),
@@ -486,7 +480,7 @@ fn acceptance_requires_author_and_reason() {
         let reason = error_for(&acceptance("\"x\"", blank));
         assert_eq!((reason.file(), reason.line(), reason.column()), ("election.toml", Some(12), Some(10)), "{reason}");
     }
-    assert_eq!(error_for(&acceptance("\"…\"", "\"x\"")).message(), "`…` is no author");
+    assert_eq!(error_for(&acceptance("\"…\"", "\"x\"")).message(), "`…` is not a valid author");
 }
 
 #[test]
@@ -494,7 +488,7 @@ fn rejects_duplicate_acceptance() {
     let entry = acceptance("\"x\"", "\"\"\"two\nlines\"\"\"");
     let error = toml_error(&format!("{LISTS}{entry}{entry}{WIDE}"));
     assert_eq!(location(&error), (ErrorKind::Setting, "election.toml", 15, 8));
-    assert_eq!(error.message(), "`cell-empty` is accepted here for the second time");
+    assert_eq!(error.message(), "`cell-empty` is accepted twice");
 }
 
 #[test]
@@ -502,5 +496,5 @@ fn decision_requires_author() {
     let decision = "[[decision]]\ncontest = \"lists\"\nquestion = \"seat\"\namong = [\"a\", \"b\"]\nchosen = [\"a\"]\nby = \"lot\"\n";
     let error = toml_error(&format!("{LISTS}{decision}author = \"…\"\ndate = 2004-09-25\n{WIDE}"));
     assert_eq!(location(&error), (ErrorKind::Setting, "election.toml", 14, 10));
-    assert_eq!(error.message(), "`…` is no author");
+    assert_eq!(error.message(), "`…` is not a valid author");
 }

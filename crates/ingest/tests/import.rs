@@ -202,7 +202,7 @@ fn invalid_setting_or_file_is_an_error() {
         (president("choice\nAsh\n").option("header", "x"), ErrorKind::Setting, "--header takes"),
         (president("choice\nAsh\n").option("seats", "3"), ErrorKind::Setting, "unknown option"),
         (president("choice\nAsh\n").voters_in("North", 9), ErrorKind::Setting, "no constituency “North”"),
-        (president("choice\nAsh\n").law("1066"), ErrorKind::Setting, "no such edition"),
+        (president("choice\nAsh\n").law("1066"), ErrorKind::Setting, "unknown edition"),
         (president(""), ErrorKind::Setting, "a.csv: The file has no rows. [unreadable]"),
         (president("choice\nAsh\n").file("no/such.csv"), ErrorKind::Missing, "no/such.csv"),
     ] {

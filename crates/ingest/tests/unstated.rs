@@ -62,7 +62,7 @@ fn assumes_zero_invalid_only_if_unreported() {
         "station,a,b,invalid,blank\n1,90,10,4,\n2,80,10,,\n3,70,10,,2\n",
     );
     assert_eq!(accounts(&some, Account::Invalid), [Some(4), Some(0), Some(2)]);
-    let note = "2 of 3 stations state no invalid ballots, so none are counted there but the blank and overvoted ones.";
+    let note = "2 of 3 stations state no invalid ballots, so none are counted there except blank and overvoted ones.";
     assert_eq!(assumption_texts(&some, Severity::Note)[0], note);
 
     let boxes = load_assuming_zero("1999-01-10", "president", PAIR, "station,a,b,in_boxes\n1,90,10,104\n2,80,10,\n");

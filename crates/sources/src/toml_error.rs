@@ -205,7 +205,10 @@ mod tests {
             let error = explain("election.toml", text, &toml::from_str::<Columns>(text).unwrap_err());
             Language::ALL.map(|language| error.message_in(language).to_owned())
         };
-        assert_eq!(said("votes = 0"), ["бағандар 1-ден саналады", "столбцы считают с 1", "columns are counted from 1"]);
+        assert_eq!(
+            said("votes = 0"),
+            ["бағандар 1-ден бастап нөмірленеді", "столбцы нумеруются с 1", "columns are numbered from 1"]
+        );
         let [kazakh, russian, english] = said("votes = true");
         assert!(kazakh.starts_with("күтілгені баған: "), "{kazakh}");
         assert!(russian.starts_with("ожидается столбец: "), "{russian}");
@@ -215,15 +218,15 @@ mod tests {
     #[test]
     fn commented_out_key_is_located() {
         let help = "remove the # and write the value: date = YYYY-MM-DD";
-        is("seats = 1\n# date = 2004-09-19  # OPEN\n", "`date` is still open", help, 2);
+        is("seats = 1\n# date = 2004-09-19  # OPEN\n", "`date` is not filled in", help, 2);
         is("seats = 1\n", "`date` is missing", "write date = YYYY-MM-DD", 1);
     }
 
     #[test]
     fn local_date_format_suggests_iso_date() {
         let help = "write 2004-09-09, without quotes";
-        is("date = \"9.09.2004\"\n", "a day is written year-month-day, not 9.09.2004", help, 1);
-        is("date = 09.09.2004\n", "a day is written year-month-day, not 09.09.2004", help, 1);
+        is("date = \"9.09.2004\"\n", "a date must be written year-month-day, not 9.09.2004", help, 1);
+        is("date = 09.09.2004\n", "a date must be written year-month-day, not 09.09.2004", help, 1);
     }
 
     #[test]
@@ -240,7 +243,7 @@ mod tests {
         is("date = 2004-09-19\nseats = \"10\"\n", "expected a whole number, not the text \"10\"", number, 2);
         let list = "put it in brackets, such as [\"a\", \"b\"]";
         is("date = 2004-09-19\nfiles = \"p.csv\"\n", "expected a list, not the text \"p.csv\"", list, 2);
-        let quote = "end the text with the quote it begins with";
-        is("date = 2004-09-19\nkind = \"president\n", "this text has no closing quote", quote, 2);
+        let quote = "end the string with the same quote that opens it";
+        is("date = 2004-09-19\nkind = \"president\n", "this string has no closing quote", quote, 2);
     }
 }

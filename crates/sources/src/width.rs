@@ -49,6 +49,6 @@ mod tests {
         assert_eq!(refused(&table(16_384)), None);
         assert!(refused(&table(16_385)).unwrap().contains("more than 16384 columns"));
         assert_eq!(refused(&format!("{},b\n1,2\n", "a".repeat(4 << 20).split_off(2))), None);
-        assert!(refused(&format!("{},b\n1,2\n", "a".repeat(4 << 20))).unwrap().contains("more than 4194304 bytes"));
+        assert!(refused(&format!("{},b\n1,2\n", "a".repeat(4 << 20))).unwrap().contains("longer than 4194304 bytes"));
     }
 }

@@ -473,8 +473,8 @@ fn impossible_settings_are_rejected() {
     let error_text = |base: &(Election, Vec<ContestCount>), settings: &Settings| {
         generate_folder(base, settings).err().unwrap().to_string()
     };
-    assert!(error_text(&base, &settings(0)).contains("take at least 1"));
-    assert!(error_text(&base, &settings(500)).contains("take fewer stations"));
+    assert!(error_text(&base, &settings(0)).contains("use at least 1"));
+    assert!(error_text(&base, &settings(500)).contains("use fewer stations"));
     let without = Settings { ballots: None, faults: Faults::from([(Fault::Duplicates, 1)]), ..settings(20) };
     assert!(error_text(&base, &without).contains("only where there are ballots"));
     let counted = Settings { faults: Faults::from([(Fault::UnbalancedProtocols, 1)]), ..settings(20) };
@@ -482,7 +482,7 @@ fn impossible_settings_are_rejected() {
     let too_many = Settings { faults: Faults::from([(Fault::MissingProtocols, 21)]), ..settings(20) };
     assert!(error_text(&base, &too_many).contains("more than the 20 protocols"));
     assert!(error_text(&base, &Settings { scale: u64::MAX, ..settings(20) }).contains("larger than"));
-    assert!(error_text(&list_election(&["a", "INVALID"], &[60, 40], &[]), &settings(20)).contains("cannot be told"));
+    assert!(error_text(&list_election(&["a", "INVALID"], &[60, 40], &[]), &settings(20)).contains("indistinguishable"));
     assert!(error_text(&(base.0.clone(), Vec::new()), &settings(20)).contains("has no result"));
     let temp_dir = tempfile::tempdir().unwrap();
     let second =

@@ -433,18 +433,22 @@ mod tests {
         let log = format!("{}{unknown}\n", store.text);
         drop(store);
         let said = |folder: &Path| Store::open(folder).err().map_or_default(|error| error.to_string());
-        assert!(said(folder.path()).starts_with("saylau-desk 7.1.0 used this folder"), "{}", said(folder.path()));
+        assert!(
+            said(folder.path()).starts_with("this folder was used by saylau-desk 7.1.0"),
+            "{}",
+            said(folder.path())
+        );
 
         let elsewhere = tempfile::tempdir().unwrap();
         fs::write(elsewhere.path().join(LOG), &log).unwrap();
-        assert!(said(elsewhere.path()).starts_with("saylau-desk 7.1.0 used this folder"));
+        assert!(said(elsewhere.path()).starts_with("this folder was used by saylau-desk 7.1.0"));
         fs::write(elsewhere.path().join(LOG), log.replacen("one", "two", 1)).unwrap();
-        assert!(said(elsewhere.path()).starts_with("event 2 in evening.db is not as it was written"));
+        assert!(said(elsewhere.path()).starts_with("event 2 in evening.db was modified after it was written"));
 
         // The tables of a later release may be others, and nothing is done to them.
         for (change, expected) in [
-            ("PRAGMA user_version = 2", "saylau-desk 7.1.0 used"),
-            ("ALTER TABLE event RENAME TO entry", "a later saylau-desk used"),
+            ("PRAGMA user_version = 2", "this folder was used by saylau-desk 7.1.0"),
+            ("ALTER TABLE event RENAME TO entry", "this folder was used by a newer saylau-desk"),
         ] {
             let db = Connection::open(folder.path().join(FILE)).unwrap();
             db.execute_batch(change).unwrap();

@@ -76,7 +76,7 @@ mod tests {
             ("constituency,option\n1,a\n", 1, "there is no column `party`"),
             ("constituency,option,party\n1,a\n", 2, "the row has 2 cells instead of 3"),
             ("constituency,option,party\n1,a,\n", 2, "an identifier cannot be empty"),
-            ("constituency,option,party\n1,a,x\n1,a,y\n", 3, "the option stands twice in the constituency"),
+            ("constituency,option,party\n1,a,x\n1,a,y\n", 3, "the option is listed twice in the constituency"),
         ] {
             let error = read(content).unwrap_err();
             assert_eq!((error.line(), error.message()), (Some(line), message));

@@ -315,7 +315,7 @@ mod tests {
             let quoted = if cell.contains(',') { format!("\"{cell}\"") } else { cell.to_owned() };
             let (line, column, message) = error(&format!("name,{field}\n\nА,\nБ,{quoted}\n"));
             assert_eq!((line, column), (4, 3), "{cell}");
-            assert_eq!(message, format!("`{cell}` is no value of `{field}`"));
+            assert_eq!(message, format!("`{cell}` is not a valid value for `{field}`"));
         }
     }
 
@@ -325,10 +325,10 @@ mod tests {
         assert_eq!(error("name,birth\n\"A,1980-01-01\n"), (2, 1, "a quote is never closed".to_owned()));
         assert_eq!(error("name,birth,birth\n"), (1, 12, "more than one column is named `birth`".to_owned()));
         assert_eq!(error("name,birht,citizen\n"), (1, 6, "there is no field `birht`".to_owned()));
-        assert_eq!(error("a,b\n"), (1, 1, "no column of the file is known".to_owned()));
+        assert_eq!(error("a,b\n"), (1, 1, "none of the file's columns is recognised".to_owned()));
         assert_eq!(error("").2, "the file is empty");
         let not_utf8 = read(b"name,birth\n\xff,1980-01-01\n", &CandidateColumns::default()).unwrap_err();
-        assert_eq!((not_utf8.line(), not_utf8.message()), (Some(2), "the row is not UTF-8 text"));
+        assert_eq!((not_utf8.line(), not_utf8.message()), (Some(2), "the row is not valid UTF-8"));
     }
 
     #[test]

@@ -128,7 +128,7 @@ mod tests {
              A: eligible\n\
              \n\
              =B: not eligible\n  \
-             - Constitution, Art. 51(4): The law asks for 25 years of age. Counted from 20 September 1979, complete on \
+             - Constitution, Art. 51(4): The law requires 25 years of age. Counted from 20 September 1979, complete on \
              20 September 2004; the day asked about is 19 September 2004: not reached.\n\
              \n\
              C: cannot be established\n  \

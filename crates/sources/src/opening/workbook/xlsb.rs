@@ -164,7 +164,7 @@ mod tests {
         };
         let endless = book(8 << 20);
         assert!(endless.len() < 1 << 16, "{}", endless.len());
-        assert!(refuse_busy("book.xlsb", &endless).unwrap_err().message().contains("formulas of its names"));
+        assert!(refuse_busy("book.xlsb", &endless).unwrap_err().message().contains("formulas that are too long"));
         assert!(refuse_busy("book.xlsb", &book(16 << 10)).is_ok());
     }
 }
