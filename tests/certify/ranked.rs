@@ -364,7 +364,7 @@ fn blt_content_is_never_dropped_or_guessed() {
     assert_rejected("3 1\n(a) 1 2 0\n(b) 1 3 0\n0\nAsh\nBirch\nCedar\nChair\n", "or the first preference");
     for (text, expected) in [
         (plain.replace("\"Cedar\"\n", ""), "“Chair” is the title"),
-        (plain.replace("3 1\n", "3 1\n[tie 3 2 1]\n"), "`[tie 3 2 1]` is not used"),
+        (plain.replace("3 1\n", "3 1\n[tie 3 2 1]\n"), "`[tie 3 2 1]` is ignored"),
         (blt(|number| format!("(b{})", number % 19), QUOTED), "is listed again"),
     ] {
         let run = Folder::with(&[("ward.blt", &text)]).run(&format!("tally @ward.blt {RUNOFF}"));

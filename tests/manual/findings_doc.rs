@@ -13,13 +13,13 @@ const HEAD: &str = "\
 # Findings and errors
 
 A **finding** is a doubt about the inputs. A *blocking* one stops a certification until the input is corrected or the commission accepts it in
-[`election.toml`](election-toml.md#recorded-decisions-and-acceptances); a *warning* needs an explanation; a *note* is good to know. An **error** stops the program.
+[`election.toml`](election-toml.md#recorded-decisions-and-acceptances); a *warning* needs an explanation; a *note* is for information. An **error** stops the program.
 
-Each has a code that never changes its meaning. With `--message-format json` every command writes one JSON object a line on the error stream, with the keys `code`,
+Each has a code that never changes its meaning. With `--message-format json` every command writes one JSON object per line to standard error, with the keys `code`,
 `severity`, `file`, `line`, `column`, `message`, `help`, `values` and `row`, and for findings also `accepted`, `contest`, `station` and `expected`. A question about the files also has `check`, the code of its [check](reading-checks.md). `findings.csv` in
 a result has all of its findings, and `rejected.csv` the rows that were not counted.
 
-This page is made from the words of the program.
+This page is generated from the program's messages.
 ";
 
 #[test]
@@ -60,36 +60,36 @@ fn page() -> String {
 
 /// Codes of errors that do not refer to an input line.
 const OTHERS: &[(&str, &str)] = &[
-    ("usage", "the command line asks for something that is not there or has no meaning"),
+    ("usage", "the command line is invalid, or refers to something that does not exist"),
     ("undecidable", "the election cannot be decided as it is defined; its findings come before it"),
-    ("system", "the operating system refused something"),
+    ("system", "an operating system call failed"),
     ("question-…", "the law leaves a question open; `question-winner` and the others are those of `[[decision]]`"),
     ("result-read", "a file or folder of a result cannot be read"),
     ("result-not-a-record", "a file that should be a record is something else, or is damaged"),
     ("result-later", "a later version wrote the result, and this one cannot read or check all of it"),
     ("result-write", "a file or folder of a result cannot be written"),
     ("result-overtaken", "another run wrote the same folder at the same time"),
-    ("result-no-name", "a folder is to be written in a place without a name, such as `.`"),
-    ("result-not-a-result", "the folder to be replaced holds something other than a result"),
+    ("result-no-name", "the output folder has no usable name, such as `.`"),
+    ("result-not-a-result", "the folder to be replaced is not a result"),
     ("result-occupied", "the folder to be replaced belongs to another election or vote"),
     ("result-kept", "a warning: the replaced result had another outcome, and is kept in `file`"),
     ("result-signed", "the result to be replaced is signed"),
-    ("result-not-to-sign", "what is to be signed is no result as it was written"),
-    ("result-private-key", "a private key is not what it must be"),
+    ("result-not-to-sign", "the folder to be signed is not an unmodified result"),
+    ("result-private-key", "a private key is invalid or cannot be used"),
     ("result-signature", "a signature cannot be made or read"),
     ("result-opinion", "a dissenting opinion cannot be attached"),
-    ("result-damaged", "a file of a result is not what it should be"),
+    ("result-damaged", "a file of a result is damaged"),
     ("result-other-election", "two results of different elections cannot be compared"),
     ("result-number-too-large", "a number is larger than a record can hold"),
-    ("result-overflow", "the votes of a contest add up to more than 64 bits hold"),
+    ("result-overflow", "the votes of a contest overflow a 64-bit number"),
     ("result-does-not-fit", "a count does not fit the election"),
     ("result-nothing-to-prove", "a result has no row of the station or region to be proved"),
-    ("result-several-to-prove", "what is to be proved stands in several places of a result"),
-    ("result-not-to-export", "what is to be exported is no result as it was written, or would be written into it"),
-    ("result-not-to-audit", "what is to be audited is no result of an election that verifies, or is not available"),
-    ("result-not-to-print", "what is to be printed for signing is no result as it was written"),
-    ("result-no-glyph", "a text has a letter that the font of the documents on paper does not have"),
-    ("result-document", "a document cannot be put together"),
+    ("result-several-to-prove", "the station or region to be proved matches several rows of a result"),
+    ("result-not-to-export", "the folder to be exported is not an unmodified result, or contains the output folder"),
+    ("result-not-to-audit", "the folder to be audited is missing, or is not an election result that verifies"),
+    ("result-not-to-print", "the folder to be printed is not an unmodified result"),
+    ("result-no-glyph", "the font of the printed documents lacks a character"),
+    ("result-document", "a document cannot be generated"),
 ];
 
 /// Returns the heading and advice of every finding, by code.

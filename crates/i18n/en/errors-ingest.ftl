@@ -509,7 +509,7 @@ blt-name-count = the file declares { $candidates } { $candidates-plural ->
 }, but has a different number of distinct names
 blt-title-missing = there is no title; if “{ $last }” is the title and no candidate, a name is missing before it
 blt-trailing-text = “{ $title }” is taken for the title, and what follows it is not used: “{ $next }”
-blt-option-ignored = `{ $option }` is not used: rule and lots are those that you name
+blt-option-ignored = `{ $option }` is ignored: the rule and the lots come from your options
 hint-blt-options = remove it; the supported options are withdrawn, undeclared, nick, tie and droop
 blt-option-unknown = unknown BLT option
 blt-id-ambiguous = the number after an id could be the ballot count or the first preference

@@ -121,7 +121,7 @@ file-column-count = `{ $file }` has { $width } { $width-plural ->
 too-many-path-columns = more than { $limit } columns are taken from the file name
 column-ambiguous = more than one column is named `{ $wanted }`
 hint-column-positions = refer to the column by its position; the header appears at { $positions }
-hint-header-settings = `{ $file }` has it if you write { $settings } where election.toml names this file
+hint-header-settings = `{ $file }` has this column if you add { $settings } to its entry in election.toml
 file-is-utf16 = the file is UTF-16 text, not UTF-8
 hint-save-utf8-csv = save the file as CSV in UTF-8
 example-id = id = "majilis-2004", any short text

@@ -93,29 +93,27 @@ impl ErrorKind {
     pub fn meaning(self) -> &'static str {
         match self {
             Self::Missing => "The file does not exist: correct its name in `election.toml`, or put it into the folder.",
-            Self::NotAFile => "The name leads to something that is not a file, such as a folder.",
-            Self::Outside => "The name leads out of the election's folder: put a copy of the file into it.",
+            Self::NotAFile => "The path is not a regular file; it may be a folder.",
+            Self::Outside => "The path is outside the election folder: copy the file into it.",
             Self::Unreadable => "The operating system refused to read the file, or somebody changed it meanwhile.",
-            Self::NotUtf8 => {
-                "The file is not text in the encoding it is taken for: save it as UTF-8, or name its `encoding`."
-            }
-            Self::NotText => "The file is no table but something else, such as a picture or a web page.",
+            Self::NotUtf8 => "The file is not valid in the expected encoding: save it as UTF-8, or set its `encoding`.",
+            Self::NotText => "The file is not a table; it may be an image or a web page.",
             Self::Broken => "The archive or the workbook is damaged: get the file again.",
-            Self::TooLarge => "The file holds more text than the limit; `--max-bytes` sets a higher one.",
-            Self::Empty => "The file holds nothing, or less than its header.",
+            Self::TooLarge => "The file exceeds the size limit; `--max-bytes` raises it.",
+            Self::Empty => "The file is empty, or ends within its header.",
             Self::Syntax => {
-                "`election.toml` is not valid TOML, or holds an unknown key or a value of a wrong type; or a table cannot be read."
+                "`election.toml` is not valid TOML, or has an unknown key or a value of the wrong type; or a table cannot be read."
             }
-            Self::Setting => "`election.toml` names something that does not exist, twice, or where it has no meaning.",
+            Self::Setting => "`election.toml` has a setting that is unknown, duplicated or not applicable.",
             Self::ColumnMissing => {
-                "A column that `election.toml` names is not in the file; `saylau inspect` lists those there are."
+                "A column that `election.toml` names is not in the file; `saylau inspect` lists its columns."
             }
             Self::ColumnRepeated => {
-                "A header that `election.toml` names stands in the file more than once: name the column by its position."
+                "A header that `election.toml` names appears more than once: refer to the column by its position."
             }
-            Self::Register => "The register of stations holds a row that cannot be right.",
+            Self::Register => "The register of stations has an invalid row.",
             Self::Overflow => "A sum of figures is larger than a 64-bit number.",
-            Self::Internal => "The program contradicts itself. Your files are not to blame: please report it.",
+            Self::Internal => "This is a bug in the program, not in your files: please report it.",
         }
     }
 
