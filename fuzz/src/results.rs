@@ -155,8 +155,16 @@ pub(crate) const FILES: Target = Target {
     tries: 60,
 };
 
-const NAMES: [&str; 7] =
-    ["results.csv", "findings.csv", "rejected.csv", "inputs.sha256", "outputs.sha256", "report.html", "verify.html"];
+const NAMES: [&str; 8] = [
+    "results.csv",
+    "findings.csv",
+    "rejected.csv",
+    "inputs.sha256",
+    "outputs.sha256",
+    "report.html",
+    "verify.html",
+    "outcome.csv",
+];
 
 /// Checks that only the original files match the record, even if the digests are updated.
 fn files(bytes: &[u8]) {

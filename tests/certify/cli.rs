@@ -107,7 +107,7 @@ fn every_command_reports_json() {
     let record = run("certify majilis-2004 -o result --json");
     assert_eq!(run("protocol result --json")["written"], serde_json::json!(["result-protocol.html"]));
     assert_eq!(run("page result --json")["written"][0], "result/report.html");
-    assert_eq!(run("export result --json")["written"].as_array().unwrap().len(), 5);
+    assert_eq!(run("export result --json")["written"].as_array().unwrap().len(), 6);
     let proof = run("prove result nation --json");
     assert_eq!(proof["root"], record["roots"][0]["sha256"], "{proof}");
     assert_eq!(proof["subject"]["level"], "station");

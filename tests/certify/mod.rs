@@ -24,6 +24,7 @@ mod many_constituencies;
 mod many_lists;
 mod named_commission;
 mod observers;
+mod outcome_table;
 mod outcomes;
 mod overwrite;
 mod parliaments;

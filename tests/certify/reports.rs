@@ -180,3 +180,22 @@ fn many_warnings_do_not_hide_assumption_or_runoff_date() {
     assert!(dir.read("out/findings.csv").lines().count() > 300);
     dir.stdout("verify out --inputs out-election");
 }
+
+#[test]
+fn abstentions_are_not_printed_as_spoilt_ballots() {
+    let ballots = numbered("ballot,answer", &[("Yes", 50), ("No", 30), ("Abstain", 20), ("spoilt", 3)]);
+    for table in [&ballots, "answer,votes\nYes,50\nNo,30\nAbstain,20\nInvalid,3\n"] {
+        let dir = Workdir::new();
+        let printed = dir.save("votes.csv", table).stdout("tally votes.csv --rule question");
+        let printed = printed.split_whitespace().collect::<Vec<_>>().join(" ");
+        assert!(printed.contains("Abstained 20 Spoilt 3 Ballots 103"), "{printed}");
+    }
+}
+
+#[test]
+fn rejected_protocol_is_not_called_unreported() {
+    let dir = Workdir::new();
+    dir.save("votes.csv", "station,Ash,Elm\n1,300,200\n2,150,240\n3,4O,20\n4,,\n");
+    let printed = dir.stdout("certify votes.csv --kind president --date 2005-12-04 --provisional --out out");
+    assert!(printed.contains("Station 4 has not reported. The protocol of station 3 has an error"), "{printed}");
+}

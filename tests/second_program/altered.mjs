@@ -129,7 +129,7 @@ try {
     const checks = [...Saylau.check({ files: result.files, schema, voteSchema })];
     const said = checks.filter(check => check.state !== "not-made").map(check => [check.id, check.difference ? `${check.difference.reason}: ${check.difference.where}` : ""]);
     const changed = {};
-    for (const name of ["record.json", "inputs.sha256", ...TABLES]) {
+    for (const name of ["record.json", "inputs.sha256", "outcome.csv", ...TABLES]) {
       const bytes = result.files.get(name);
       if (sent.get(name) !== bytes) { changed[name] = new TextDecoder().decode(bytes); sent.set(name, bytes); }
     }

@@ -30,6 +30,7 @@ export class Result {
     record.edition.sha256 = sha256(utf8(canonical(record.edition.parameters)));
     if (roots && record.roots) { try { record.roots = Saylau.rootsOf(files, record); } catch { /* Rows that no tree can be made of keep the old root. */ } }
     files.set("record.json", utf8(canonical(record)));
+    try { files.set("outcome.csv", utf8(`${Saylau.outcomeTable(record).join("\n")}\n`)); } catch { /* A malformed record keeps the old table. */ }
     return this.list();
   }
   list() {
@@ -435,6 +436,22 @@ export const CHANGES = [
   {
     name: "a day that no calendar has", mine: "form", reason: "shape", theirs: "record",
     make: r => { r.record.election.date = `${r.record.election.date.slice(0, 4)}-02-30`; return r.seal(); },
+  },
+  {
+    name: "a winner added to outcome.csv", mine: "law", reason: "outcome-table", theirs: "outcomes",
+    make: r => { r.rows("outcome.csv", lines => [...lines, "contest,nation,1,Yew,,1,100.00,elected,1"]); return r.list(); },
+  },
+  {
+    name: "outcome.csv with other line ends", mine: "law", reason: "line-ends", theirs: "outcomes",
+    make: r => { r.files.set("outcome.csv", utf8(text(r.files.get("outcome.csv")).replaceAll("\n", "\r\n"))); return r.list(); },
+  },
+  {
+    name: "results.csv with other line ends", mine: "sums", reason: "line-ends", theirs: "sums",
+    make: r => { r.files.set("results.csv", utf8(text(r.files.get("results.csv")).replaceAll("\n", "\r\n"))); return r.seal(); },
+  },
+  {
+    name: "outcome.csv removed from the folder and its list", mine: "folder", reason: "file-missing", theirs: "files",
+    make: r => { r.files.delete("outcome.csv"); return r.list(); },
   },
   {
     name: "a file too many", mine: "folder", reason: "file-unknown", theirs: "files",

@@ -20,7 +20,7 @@ Examples:
   saylau export result
   saylau export result --out export
 
-Writes the votes and ballots of every station as tables (votes.csv, ballots.csv, options.csv) with a Data Package that describes them \
+Writes the outcome and the figures of every station as tables (outcome.csv, votes.csv, ballots.csv, options.csv) with a Data Package that describes them \
 (datapackage.json), and the whole result in the NIST Common Data Format (election-results.json). docs/guides/export.md describes them. A result that does \
 not verify is not exported.";
 

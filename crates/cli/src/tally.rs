@@ -12,7 +12,7 @@ use saylau_i18n::{Values, Words, numbers};
 use saylau_ingest::Digests;
 use saylau_ingest::Loaded;
 use saylau_record::cell::defuse;
-use saylau_report::{Documents, FindingMessage, finding_messages};
+use saylau_report::{Abstentions, Documents, FindingMessage, finding_messages, outcome_csv};
 use saylau_tally::Rule;
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{BallotOption, Constituency, Contest};
@@ -52,7 +52,7 @@ pub(crate) struct Arguments {
     pub(crate) files: Vec<PathBuf>,
     #[command(flatten)]
     lang: LangArg,
-    /// The output format; csv and json include every station, and rctab the rounds of a ranked count
+    /// The output format; csv and json include every station, outcome who won, and rctab the rounds of a ranked count
     #[arg(long, value_enum, default_value = "table")]
     format: Format,
     /// Print JSON instead of text: the totals, every station's figures, the assumptions and warnings and, with a rule,
@@ -68,6 +68,7 @@ enum Format {
     Table,
     Csv,
     Json,
+    Outcome,
     Rctab,
 }
 
@@ -85,6 +86,9 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
     let may_be_ranked = is_stored || outcome.election_args.rule_args.rule.is_some_and(Rule::is_ranked);
     if matches!(output_format, Format::Rctab) && !may_be_ranked {
         return Err(msg!("rctab-needs-ranked-rule").into());
+    }
+    if matches!(output_format, Format::Outcome) && !wants_outcome {
+        return Err(msg!("outcome-needs-rule").into());
     }
     let purpose = if wants_outcome { Purpose::Outcome } else { Purpose::Sums };
     let digests =
@@ -132,6 +136,13 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
             decided.iter().try_for_each(|decided| eprint(&outcome.render(decided, None, *lang)))?;
         }
         (Format::Json, decided) => write_json(&mut out, &plan, &reading, &loaded, decided.as_ref())?,
+        (Format::Outcome, decided) => {
+            if let Some(decided) = decided {
+                out.write_all(&outcome_csv(decided.record())?)?;
+                out.flush()?;
+                eprint(&outcome.render(decided, None, *lang))?;
+            }
+        }
         (Format::Rctab, decided) => {
             if let Some(decided) = decided
                 && !ranked::print_rctab(decided.record(), &mut out)?
@@ -280,12 +291,15 @@ fn write_table(mut out: impl Write, loaded: &Loaded, words: &Words) -> Result<()
             let name = sanitise(option.name.get(language));
             writeln!(out, "{:>15} {share:>9}  {name}", numbers::whole(**votes, language))?;
         }
+        let abstentions = Abstentions::new(&loaded.mappings, &contest.id);
         for (account, figure) in accounts(count) {
+            let figure = abstentions.figure(account, figure, count);
             let account = match account {
+                Account::Blank if abstentions == Abstentions::Blank => words.plain("account-abstained"),
                 // These are labelled as parts of the invalid ballots only if invalid ballots are reported.
                 Account::Blank if count.account(Account::Invalid).is_none() => words.plain("tally-blank"),
                 Account::Overvoted if count.account(Account::Invalid).is_none() => words.plain("tally-overvoted"),
-                _ => words.plain(&format!("account-{}", account.name())),
+                _ => words.plain(&abstentions.account_key(account)),
             };
             writeln!(out, "{:>15} {:9}  ({account})", numbers::whole(figure, language), "")?;
         }

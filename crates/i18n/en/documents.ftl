@@ -98,6 +98,9 @@ text-rows-not-counted = { $rows } { $rows-plural ->
    *[other] rows are
 } not counted.
 text-assumed = Assumed
+text-abstained = Abstained
+text-spoilt-or-abstained = Abstained or spoilt
+text-turnout = Turnout
 text-spoilt = Spoilt
 text-ballots = Ballots
 text-votes = Votes

@@ -39,6 +39,7 @@ no-station-compared = no station could be compared; use the same station and can
 rows-not-compared = some rows could not be read and were not compared; correct them and run this again
 against-contest-unknown = --against: the result has no contest `{ $id }`; it has { $contests }
 observer-options-only = these options are for an observer’s files; leave them out to compare two results
+outcome-needs-rule = --format outcome needs the kind of election or a rule, such as --kind president or --rule plurality
 rctab-needs-ranked-rule = --format rctab needs --rule instant-runoff or --rule stv
 ranked-needs-ballots = a ranked count requires individual ballots; specify the ballot files
 strays-needs-grouped = --strays only works with --ballots grouped

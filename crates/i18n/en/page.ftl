@@ -18,6 +18,13 @@ constituency-number = Constituency { $number }
 quorum-turnout = Turnout against the quorum
 round-second = second round
 
+section-elected = Elected
+elected-from-list = { $name } (no. { $position } on the list)
+elected-unnamed = { $seats } { $seats-plural ->
+    [one] deputy
+   *[other] deputies
+}, not named
+all-constituencies = All constituencies together
 section-votes = Votes
 section-how = How it was decided
 section-flags = Please note
@@ -50,6 +57,10 @@ base-of-ballots = Percentages are of { $base } { $base-plural ->
     [one] ballot
    *[other] ballots
 }, spoilt ones included.
+base-with-abstentions = Percentages are of { $base } { $base-plural ->
+    [one] ballot
+   *[other] ballots
+}, including abstentions and any spoilt ballots.
 needed-by-lists = The threshold is { $least } { $least-plural ->
     [one] vote
    *[other] votes
@@ -64,6 +75,7 @@ needed-to-adopt = { $least } { $least-plural ->
 } needed to adopt it ({ $bar })
 
 column-option = On the ballot paper
+column-round = Round
 column-votes = Votes
 column-share = Share
 column-seats = Seats
@@ -115,6 +127,10 @@ mark-short = { $votes } { $votes-plural ->
     [one] vote
    *[other] votes
 } short
+mark-short-nationally = { $votes } { $votes-plural ->
+    [one] vote
+   *[other] votes
+} short nationally
 mark-runoff = runoff
 mark-open = to be decided
 mark-yes = yes
@@ -142,6 +158,8 @@ account-in_mobile_boxes = of them in mobile boxes
 account-invalid = Invalid (spoilt) ballots
 account-blank = of them without a mark
 account-overvoted = of them with too many marks
+account-abstained = Abstentions
+account-invalid-or-abstained = Abstentions and invalid ballots
 account-valid = Valid ballots
 account-not_counted = Valid ballots that are not counted
 account-partial = reported by { $reported } of { $stations } { $stations-plural ->
@@ -165,6 +183,8 @@ fact-ballots = { $figure } { $figure-plural ->
    *[other] ballots
 }
 fact-spoilt = { $figure } spoilt
+fact-abstained = { $figure } abstained
+fact-spoilt-or-abstained = { $figure } abstained or spoilt
 fact-turnout = { $figure } turnout
 fact-assumptions = { $figure } { $figure-plural ->
     [one] assumption

@@ -11,6 +11,8 @@ state-counting-unknown = { $counted } { $counted-plural ->
 state-other-edition = Decided by the law of { $name }, not by the law of the day of voting
 state-open = Not decided
 state-certified = Certified: signed by { $signed } of { $members }
+state-provisional = Provisional count
+state-final = Final count
 state-unofficial = Unofficial count
 state-counted = Final count, not signed
 state-counted-with-commission = Final count; the signatures beside it show who signed
@@ -44,6 +46,10 @@ outstanding-stations = { $places-plural ->
         [one] Station { $places } has
        *[other] Stations { $places } have
     } not reported.
+outstanding-rejected = { $places-plural ->
+    [one] The protocol of station { $places } has an error and is
+   *[other] The protocols of stations { $places } have errors and are
+} not counted.
 outstanding-more = { $more } more
 completes-repeat = This is a repeat election for seats left open on { $date } (“{ $title }”, SHA-256 { $former }…).
 completes-by-election = This is a by-election for seats that have become vacant since { $date } (“{ $title }”, SHA-256 { $former }…).
@@ -93,6 +99,17 @@ close-below-bar = { $option } is { $votes } { $votes-plural ->
     [one] vote
    *[other] votes
 } short
+close-over-quorum = The quorum was reached { $voters-any ->
+    [no] exactly
+   *[yes] with { $voters } { $voters-plural ->
+        [one] voter
+       *[other] voters
+    } to spare
+}
+close-below-quorum = The quorum was missed by { $voters } { $voters-plural ->
+    [one] voter
+   *[other] voters
+}
 close-would = { $ballots } { $ballots-plural ->
     [one] ballot
    *[other] ballots

@@ -36,6 +36,7 @@ no-station-compared = бірде-бір учаске салыстырылмад�
 rows-not-compared = кейбір жолдар оқылмады және салыстырылмады; оларды түзетіп, қайта іске қосыңыз
 against-contest-unknown = --against: қорытындыда `{ $id }` дауыс беруі жоқ; бары: { $contests }
 observer-options-only = бұл параметрлер байқаушының файлдарына арналған; екі қорытындыны салыстыру үшін оларды алып тастаңыз
+outcome-needs-rule = --format outcome үшін сайлау түрі немесе ереже керек, мысалы --kind president немесе --rule plurality
 rctab-needs-ranked-rule = --format rctab үшін --rule instant-runoff немесе --rule stv керек
 ranked-needs-ballots = преференциялық есепке бюллетеньдердің өзі керек; олардың файлдарын атаңыз
 strays-needs-grouped = --strays параметрінің --ballots grouped болғанда ғана мағынасы бар

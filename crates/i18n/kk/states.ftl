@@ -5,6 +5,8 @@ state-counting-unknown = { $counted } учаске саналды; қалған�
 state-other-edition = Дауыс беру күнгі заң емес, { $name } редакциясы қолданылды
 state-open = Шешілмеді
 state-certified = Бекітілді: { $members } мүшеден { $signed } мүше қол қойды
+state-provisional = Алдын ала санау
+state-final = Түпкілікті санау
 state-unofficial = Ресми емес санау
 state-counted = Түпкілікті санау, қол қойылмаған
 state-counted-with-commission = Түпкілікті санау; кім қол қойғанын қасындағы қолтаңбалар көрсетеді
@@ -20,6 +22,7 @@ decided-accepted = Комиссия осы күйінде қабылдады: { 
 outstanding-places = Деректер келмеді: { $places }.
 outstanding-partly = Кейбір учаскелердің деректері келмеді: { $places }.
 outstanding-stations = Мына учаскелердің деректері келмеді: { $places }.
+outstanding-rejected = Мына учаскелердің хаттамаларында қате бар, олар есепке алынбады: { $places }.
 outstanding-more = тағы { $more }
 completes-repeat = Бұл — толтырылмаған мандаттар бойынша қайта сайлау. Негізгі сайлау: «{ $title }», { $date }, SHA-256 { $former }….
 completes-by-election = Бұл — шығып қалғандардың орнына өткізілетін сайлау. Негізгі сайлау: «{ $title }», { $date }, SHA-256 { $former }….
@@ -48,6 +51,11 @@ close-over-bar = { $option } { $votes-any ->
    *[yes] керегінен { $votes } дауыс артық алды
 }
 close-below-bar = { $option } керегінен { $votes } дауыс кем алды
+close-over-quorum = Кворумға { $voters-any ->
+    [no] дәл жетті
+   *[yes] жетті, қажетінен { $voters } адам артық
+}
+close-below-quorum = Кворумға { $voters } адам жетпеді
 close-would = { $ballots } бюллетень басқаша толтырылса, { $change }
 close-after = Кемінде { $ballots } бюллетень басқаша толтырылса, { $change }.
 close-votes = { $votes } дауыс

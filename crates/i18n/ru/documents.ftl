@@ -105,6 +105,9 @@ text-rows-not-counted = { $rows } { $rows-plural ->
    *[many] строк не учтено
 }.
 text-assumed = Допущения
+text-abstained = Воздержались
+text-spoilt-or-abstained = Воздержавшихся и недействительных
+text-turnout = Явка
 text-spoilt = Недействительных
 text-ballots = Бюллетеней
 text-votes = Голосов

@@ -40,6 +40,7 @@ no-station-compared = не удалось сравнить ни одного у�
 rows-not-compared = некоторые строки не прочитаны и не сравнивались; исправьте их и повторите команду
 against-contest-unknown = --against: в итогах нет голосования `{ $id }`; есть { $contests }
 observer-options-only = эти параметры относятся к файлам наблюдателя; чтобы сравнить два результата, уберите их
+outcome-needs-rule = для --format outcome нужен вид выборов или правило, например --kind president или --rule plurality
 rctab-needs-ranked-rule = для --format rctab нужно --rule instant-runoff или --rule stv
 ranked-needs-ballots = для преференциального подсчёта нужны сами бюллетени; укажите их файлы
 strays-needs-grouped = --strays имеет смысл только вместе с --ballots grouped

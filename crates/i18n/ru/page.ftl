@@ -18,6 +18,14 @@ constituency-number = Округ № { $number }
 quorum-turnout = Явка и кворум
 round-second = второй тур
 
+section-elected = Избраны
+elected-from-list = { $name } (№ { $position } в списке)
+elected-unnamed = { $seats } { $seats-plural ->
+    [one] депутат, имя не указано
+    [few] депутата, имена не указаны
+   *[many] депутатов, имена не указаны
+}
+all-constituencies = Все округа вместе
 section-votes = Голоса
 section-how = Как определён результат
 section-flags = Обратите внимание
@@ -51,6 +59,10 @@ base-of-ballots = Проценты – от { $base } { $base-plural ->
     [one] бюллетеня
    *[other] бюллетеней
 }, включая недействительные.
+base-with-abstentions = Проценты – от { $base } { $base-plural ->
+    [one] бюллетеня
+   *[other] бюллетеней
+}, включая воздержавшихся и недействительные.
 needed-by-lists = Барьер – { $least } { $least-plural ->
     [one] голос
     [few] голоса
@@ -74,6 +86,7 @@ needed-to-adopt = Для принятия { $least-plural ->
 } ({ $bar })
 
 column-option = В бюллетене
+column-round = Тур
 column-votes = Голоса
 column-share = Доля
 column-seats = Мандаты
@@ -128,6 +141,10 @@ mark-short = не хватает { $votes } { $votes-plural ->
     [one] голоса
    *[other] голосов
 }
+mark-short-nationally = по стране не хватает { $votes } { $votes-plural ->
+    [one] голоса
+   *[other] голосов
+}
 mark-runoff = второй тур
 mark-open = решить
 mark-yes = да
@@ -155,6 +172,8 @@ account-in_mobile_boxes = из них в переносных урнах
 account-invalid = Недействительные бюллетени
 account-blank = из них без отметок
 account-overvoted = из них с лишними отметками
+account-abstained = Воздержались
+account-invalid-or-abstained = Воздержавшиеся и недействительные бюллетени
 account-valid = Действительные бюллетени
 account-not_counted = Действительные, но не учитываемые бюллетени
 account-partial = по данным { $reported } из { $stations } { $stations-plural ->
@@ -185,6 +204,8 @@ fact-spoilt = { $figure } { $figure-plural ->
     [one] недействительный
    *[other] недействительных
 }
+fact-abstained = воздержались: { $figure }
+fact-spoilt-or-abstained = воздержавшихся и недействительных: { $figure }
 fact-turnout = явка { $figure }
 fact-assumptions = { $figure } { $figure-plural ->
     [one] допущение

@@ -15,6 +15,8 @@ state-counting-unknown = { $counted-plural ->
 state-other-edition = Применена редакция { $name }, а не закон на день голосования
 state-open = Не решено
 state-certified = Утверждено: подписали { $signed } из { $members }
+state-provisional = Предварительный подсчёт
+state-final = Окончательный подсчёт
 state-unofficial = Неофициальный подсчёт
 state-counted = Окончательный подсчёт, не подписан
 state-counted-with-commission = Окончательный подсчёт; кто его подписал, показывают подписи рядом с ним
@@ -49,6 +51,10 @@ outstanding-stations = Не поступили данные { $places-plural ->
         [one] участка
        *[other] участков
     } { $places }.
+outstanding-rejected = { $places-plural ->
+    [one] В протоколе участка { $places } есть ошибка, и он не учтён
+   *[other] В протоколах участков { $places } есть ошибки, и они не учтены
+}.
 outstanding-more = ещё { $more }
 completes-repeat = Это повторные выборы на незамещённые мандаты. Основные выборы: «{ $title }», { $date }, SHA-256 { $former }….
 completes-by-election = Это выборы вместо выбывших. Основные выборы: «{ $title }», { $date }, SHA-256 { $former }….
@@ -103,6 +109,18 @@ close-over-bar = { $option } набирает { $votes-any ->
 close-below-bar = { $option } не добирает { $votes } { $votes-plural ->
     [one] голоса
    *[other] голосов
+}
+close-over-quorum = Кворум достигнут { $voters-any ->
+    [no] без запаса
+   *[yes] с запасом в { $voters } { $voters-plural ->
+        [one] человека
+        [few] человека
+       *[many] человек
+    }
+}
+close-below-quorum = До кворума не хватило { $voters } { $voters-plural ->
+    [one] человека
+   *[other] человек
 }
 close-would = Если иначе заполнить { $ballots } { $ballots-plural ->
     [one] бюллетень

@@ -71,6 +71,8 @@ pub struct DescribedFormat {
     pub cells: Cells,
     pub empty: Option<OneOrMany<String>>,
     pub empty_votes: Option<EmptyVotes>,
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub invalid_excludes_blank: bool,
     pub contest: Option<Spanned<String>>,
     pub other_contests: Option<Spanned<OtherContests>>,
     #[serde(default, rename = "use", skip_serializing_if = "crate::values::is_default")]
@@ -108,6 +110,7 @@ impl DescribedFormat {
             cells: Cells::default(),
             empty: None,
             empty_votes: None,
+            invalid_excludes_blank: false,
             contest: None,
             other_contests: None,
             purpose: Purpose::default(),
@@ -251,6 +254,8 @@ pub struct Description {
     pub empty: Vec<String>,
     /// Whether a missing figure counts as zero votes.
     pub empty_is_zero: bool,
+    /// Whether the blank ballots must be added to the invalid ones, which include them in a protocol.
+    pub invalid_excludes_blank: bool,
     /// Maps alternative spellings to choices and accounts.
     pub choices: BTreeMap<String, String>,
 }
@@ -311,6 +316,7 @@ pub(super) fn read(context: &SourceContext, format: Spanned<DescribedFormat>) ->
         parts: many(columns.parts),
         merged: many(columns.merged),
         empty: format.empty.map_or_default(|texts| texts.0.into_iter().map(Spanned::into_inner).collect()),
+        invalid_excludes_blank: format.invalid_excludes_blank,
         empty_is_zero: format.empty_votes == Some(EmptyVotes::Zero),
         figures: format.figures.into_iter().map(|(name, columns)| (name, columns.0)).collect(),
         choices,

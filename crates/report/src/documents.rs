@@ -17,7 +17,7 @@ use saylau_tally::secrecy::Merging;
 use saylau_tally::text::Id;
 use sha2::{Digest, Sha256};
 
-use crate::{findings_csv, html};
+use crate::{findings_csv, html, outcome_csv};
 use saylau_record::bundle::{Bundle, Form, OUTPUTS};
 use saylau_record::canonical::MAX_SAFE_INTEGER;
 use saylau_record::certification::Certification;
@@ -46,7 +46,8 @@ pub(crate) static ELECTION: Form = Form {
         "results.csv",
         "verify.html",
     ],
-    sometimes: None,
+    // Releases up to 0.6 did not write it.
+    sometimes: Some(outcome_csv::FILE),
     signed: true,
 };
 
@@ -256,6 +257,7 @@ impl Documents {
         let bytes = record.to_bytes()?;
         let page = html::render_with(&record, stations.clone(), &[])?;
         files.extend([
+            (outcome_csv::FILE, outcome_csv(&record)?),
             ("record.json", bytes),
             ("report.html", page),
             ("verify.html", BROWSER_VERIFIER.as_bytes().to_vec()),

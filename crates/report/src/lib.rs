@@ -40,6 +40,7 @@ mod export;
 mod findings_csv;
 mod html;
 mod observed;
+mod outcome_csv;
 #[cfg(feature = "pdf")]
 mod pdf;
 mod protocol;
@@ -77,6 +78,7 @@ pub use self::{
     export::{export_at, rctab_summaries},
     html::audit_slips,
     observed::Observation,
+    outcome_csv::outcome_csv,
     shell::shell_word,
     signing::{SignWith, Signed, ToSign, write_page},
     terminal::audit::{render_audit, render_audit_plan, render_audit_stations},
@@ -95,6 +97,7 @@ pub use self::{
     verify::Unverified,
     verify_audit::{AuditVerification, SLIPS, is_audit, load_for_audit, verify_audit},
     verify_vote::{is_vote, verify_vote},
+    view::abstentions::Abstentions,
     view::live_count::{Race, RaceLine, Rest, races},
     vote_record::{Vote, VoteDigests, VoteDocuments, VoteRecord},
 };

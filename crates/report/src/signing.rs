@@ -330,6 +330,7 @@ impl ToSign {
                     bytes.clone_from(&page);
                 }
             }
+            files.sort_by_key(|(name, _)| *name);
             files.push((OUTPUTS, outputs(&files)));
         }
         let canonical = |path: &Path| fs::canonicalize(path).ok();

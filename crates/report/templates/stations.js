@@ -76,8 +76,10 @@
 
   const protocol = (contest, row) => {
     const line = (label, figure, share, total) => make('tr', total ? { class: 'total' } : {}, make('th', { scope: 'row' }, label), make('td', { class: 'number' }, figure), make('td', { class: 'number' }, share));
-    const lines = contest.accounts.map(key => [key, contest.account(key)(row)]).filter(([key, figure]) => figure !== null && (figure > 0 || !['blank', 'overvoted'].includes(key)))
-      .map(([key, figure]) => line(say('account-' + key), whole(figure), ''));
+    const figures = Object.fromEntries(contest.accounts.map(key => [key, contest.account(key)(row)]));
+    if (contest.abstentions === 'blank') Object.assign(figures, { abstained: figures.blank ?? null, blank: null, invalid: figures.invalid ? figures.invalid - (figures.blank ?? 0) : null });
+    const lines = Object.entries(figures).filter(([key, figure]) => figure !== null && (figure > 0 || !['blank', 'overvoted'].includes(key)))
+      .map(([key, figure]) => line(say('account-' + (key === 'invalid' && contest.abstentions === 'among-invalid' ? 'invalid-or-abstained' : key)), whole(figure), ''));
     const [issued, listed] = [contest.tookPart(row), contest.account('on_list')(row)];
     if (issued !== null && listed) lines.push(line(say('accounts-turnout'), percent(issued, listed), ''));
     if (!contest.counted[row]) return make('div', {}, make('p', {}, say('stations-without-protocol')), make('table', {}, make('caption', {}, contest.ids[row]), make('tbody', {}, ...lines)));

@@ -260,6 +260,10 @@ fn assert_package_is_valid(exported: &Exported, name: &str) {
         let header: Vec<_> = array(schema, "fields").iter().map(|field| field["name"].as_str().unwrap()).collect();
         assert!(bytes.starts_with(format!("{}\n", header.join(",")).as_bytes()), "{name}: {header:?}");
         let rows = exported.table(resource["path"].as_str().unwrap());
+        if schema.get("primaryKey").is_none() {
+            assert_eq!(resource["path"], "outcome.csv");
+            continue;
+        }
         let primary_keys: BTreeSet<_> = rows.iter().map(|row| cells(row, &schema["primaryKey"])).collect();
         assert_eq!(primary_keys.len(), rows.len(), "{name}: duplicate key in {}", resource["name"]);
         keys.insert(resource["name"].as_str().unwrap(), primary_keys);
@@ -397,14 +401,14 @@ fn overwrites_only_an_earlier_export() {
     let exported = Exported::new(&provisional());
     let (result, out) = (exported.result(), exported.out());
     let first = read_folder(&out);
-    assert_eq!(first.len(), 5);
+    assert_eq!(first.len(), 6);
     export_at(&result, &out, GENERATED.parse().unwrap()).unwrap();
     assert_eq!(read_folder(&out), first);
     fs::write(out.join("letter.txt"), "dear newsroom").unwrap();
     let error = export(&result, &out).unwrap_err();
     assert_eq!(error.code(), "result-not-a-result");
     assert!(error.to_string().contains("not an earlier export (it contains `letter.txt`)"), "{error}");
-    assert_eq!(read_folder(&out).len(), 6);
+    assert_eq!(read_folder(&out).len(), 7);
     // A result and an export never overwrite each other.
     fs::remove_file(out.join("letter.txt")).unwrap();
     assert!(write(&out, &majilis_2004().certification()).is_err());

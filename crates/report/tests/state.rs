@@ -16,6 +16,7 @@ use crate::samples::{Sample, commission, decided, id, majilis_2004, provisional,
 fn partial_count(voters: u64) -> Sample {
     let mut sample = majilis_2004();
     let missing = |name: &str| MissingStation {
+        rejected: false,
         constituency: Some(Id::nation()),
         station: id(name),
         region: Some(id("AKM")),

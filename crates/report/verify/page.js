@@ -51,7 +51,8 @@
     at("verdict").textContent = verdict.title;
     const box = make("div", `box ${verdict.tone}`);
     if (record) box.append(make("p", "", Saylau.tellSubject(record, language)));
-    const failed = checks.filter(c => c.state === "failed").map(c => Saylau.tell(c, language, record));
+    // An edited figure says more than the checksums that it breaks, so it comes first.
+    const failed = checks.filter(c => c.state === "failed").sort((a, b) => !a.difference.figure - !b.difference.figure).map(c => Saylau.tell(c, language, record));
     if (failed.length) box.append(make("ul", "failed", ...failed.map(told => make("li", "", ...difference(told.difference)))));
     box.append(...verdict.lines.map(line => make("p", "", line)));
     if (notRead.length) box.append(make("p", "soft", words.notRead.replace("{list}", () => notRead.join(", "))));

@@ -57,4 +57,7 @@ pub struct MissingStation {
     /// The number of registered voters, if the register has it. This is an upper bound on the station's ballots.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub on_list: Option<u64>,
+    /// Whether the station has reported, but its protocol could not be counted.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub rejected: bool,
 }

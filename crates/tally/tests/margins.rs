@@ -168,6 +168,7 @@ proptest! {
         let ballots = &ballots[..=election.contests[0].constituencies[0].options.len()];
         let results = decide_ballots(&election, law, ballots);
         let missing = lists.iter().enumerate().map(|(place, voters)| MissingStation {
+rejected: false,
             constituency: Some(Id::nation()),
             station: id(&format!("missing {place}")),
             region: None,
@@ -249,6 +250,7 @@ proptest! {
             prop_assert!(found[0].margins.iter().all(|margin| margin.outcome != *current));
         }
         let stations = missing.iter().enumerate().map(|(place, voters)| MissingStation {
+rejected: false,
             constituency: Some(Id::nation()),
             station: id(&format!("missing {place}")),
             region: Some(id(REGIONS[place])),

@@ -83,9 +83,13 @@ impl<'a> ProtocolBuilder<'a> {
         self.votes.iter().enumerate().filter(|(_, entered)| entered.is_none()).map(|(option, _)| option)
     }
 
-    pub(super) fn accounts(&self) -> Vec<(Account, u64)> {
+    /// Returns the reported accounts. `adds_blank` adds the blank ballots to the invalid ones.
+    pub(super) fn accounts(&self, adds_blank: bool) -> Vec<(Account, u64)> {
+        let blank =
+            self.accounts.get(&Account::Blank).filter(|_| adds_blank).map_or(0, |entered| entered.figure.number);
+        let addend = |account: &Account| if *account == Account::Invalid { blank } else { 0 };
         let reported = self.accounts.iter().filter(|(_, entered)| !entered.figure.is_unreported);
-        reported.map(|(account, entered)| (*account, entered.figure.number)).collect()
+        reported.map(|(account, entered)| (*account, entered.figure.number.saturating_add(addend(account)))).collect()
     }
 
     /// Returns the reason to reject the protocol (a rejected row or missing figures), or `None` if it is complete.
@@ -93,7 +97,7 @@ impl<'a> ProtocolBuilder<'a> {
         if let Some(code) = self.error_code {
             return Some(Reason::new(code));
         }
-        if self.votes.iter().all(Option::is_none) && is_placeholder(false, &self.accounts()) {
+        if self.votes.iter().all(Option::is_none) && is_placeholder(false, &self.accounts(false)) {
             return Some(Reason::new(Code::ProtocolWithoutFigures).text("station", located.station.as_str()));
         }
         let as_found = scope.settings.contests[located.contest].options_as_found;

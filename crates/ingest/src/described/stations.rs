@@ -326,7 +326,7 @@ impl StationAssembler<'_, '_> {
                     .options_without_figure()
                     .for_each(|option| empty.entry((located.ballot, option)).or_insert((origin, 0)).1 += 1);
             }
-            let (votes, accounts) = (self.builder.votes(), self.builder.accounts());
+            let (votes, accounts) = (self.builder.votes(), self.builder.accounts(description.invalid_excludes_blank));
             if self.only_described && !description.is_strict() {
                 for rows in self.builder.rows.chunk_by(|previous, next| previous.usage == next.usage) {
                     *self.readings[rows[0].usage].rows_counted.get_or_insert(0) += rows.len() as u64;

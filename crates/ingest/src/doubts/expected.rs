@@ -63,11 +63,16 @@ fn expected_in_contest(
         station: entry.station.clone(),
         region: entry.region.clone(),
         on_list: entry.voters,
+        rejected: false,
     });
     let awaited: Vec<MissingStation> = awaited.collect();
     let annulled: HashSet<&Id> = awaited.iter().map(|entry| &entry.station).collect();
     let absent = absent.filter(|station| !counted.contains(station) && !annulled.contains(station));
-    let absent = absent.filter_map(|station| missing_station(scope, contest, station));
+    let not_reported =
+        [Code::StationMissing, Code::ProtocolWithoutFigures, Code::RepeatVotingPending, Code::RunoffLacksStation];
+    let rejections = open.iter().filter(|finding| not_reported.iter().all(|code| finding.code != *code));
+    let rejected: HashSet<&Id> = rejections.filter_map(|finding| finding.station.as_ref()).collect();
+    let absent = absent.filter_map(|station| missing_station(scope, contest, station, rejected.contains(station)));
     let missing: BTreeSet<MissingStation> = absent.chain(awaited.iter().cloned()).collect();
     let regions = open.iter().filter(|finding| finding.code == Code::RegionWithoutStations);
     // The number of stations in a missing part is unknown, so the part is listed like a missing region.
@@ -102,7 +107,7 @@ fn expected_in_contest(
 }
 
 /// Describes an uncounted station with its details from the register. Returns `None` if a register exists and lacks it.
-fn missing_station(scope: &Scope, contest: usize, station: &Id) -> Option<MissingStation> {
+fn missing_station(scope: &Scope, contest: usize, station: &Id, rejected: bool) -> Option<MissingStation> {
     let nation = scope.settings.contests[contest].constituencies == Constituencies::Nation;
     let registered = match scope.register {
         Some(register) => Some(register.station(station.as_str())?),
@@ -114,6 +119,7 @@ fn missing_station(scope: &Scope, contest: usize, station: &Id) -> Option<Missin
         station: station.clone(),
         region: registered.and_then(|registered| registered.region.clone()),
         on_list: registered.and_then(|registered| registered.on_list),
+        rejected,
     })
 }
 

@@ -424,12 +424,15 @@ impl Source<'_> {
             for (label, (meaning, _)) in &part.labels {
                 let Meaning::Account(account) = meaning else { continue };
                 // In a protocol, the invalid ballots include the blank ones. Here each has its own row.
-                let account = if has_invalid && matches!(account, Account::Blank | Account::Overvoted) {
+                let label = &part.vote.labels[*label];
+                let is_abstention = *account == Account::Blank && words::is(label, "abstention");
+                format.invalid_excludes_blank |= has_invalid && is_abstention;
+                let account = if has_invalid && !is_abstention && matches!(account, Account::Blank | Account::Overvoted)
+                {
                     Account::Invalid
                 } else {
                     *account
                 };
-                let label = &part.vote.labels[*label];
                 format.choices.extend(
                     (label != account.name()).then(|| (unspanned(label.clone()), unspanned(account.name().to_owned()))),
                 );

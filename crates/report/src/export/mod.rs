@@ -46,6 +46,7 @@ static EXPORT: Form = Form {
         "deputies.csv",
         nist::FILE,
         "options.csv",
+        crate::outcome_csv::FILE,
         "parts.csv",
         "votes.csv",
     ],

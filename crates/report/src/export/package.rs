@@ -55,6 +55,7 @@ struct Resource {
 #[serde(rename_all = "camelCase")]
 struct Schema {
     fields: Vec<Field>,
+    #[serde(skip_serializing_if = "<[_]>::is_empty")]
     primary_key: &'static [&'static str],
     #[serde(skip_serializing_if = "Vec::is_empty")]
     foreign_keys: Vec<ForeignKey>,
@@ -160,8 +161,8 @@ fn table_resource(table: &Table, source: &Source) -> Resource {
 fn column_field(column: &Column, source: &Source) -> Field {
     Field {
         name: column.name,
-        kind: if column.is_number { "integer" } else { "string" },
+        kind: column.kind,
         title: column.title.as_ref().map(|key| source.join_translations(|words| words.plain(key))),
-        constraints: Constraints { required: column.is_required, minimum: column.is_number.then_some(0) },
+        constraints: Constraints { required: column.is_required, minimum: (column.kind != "string").then_some(0) },
     }
 }

@@ -15,6 +15,7 @@ use saylau_tally::replacement::Figures;
 use saylau_tally::text::Id;
 
 use crate::export::Source;
+use crate::outcome_csv;
 use saylau_record::canonical::put_number;
 use saylau_record::error::Error;
 
@@ -24,7 +25,7 @@ pub(super) struct Table {
     /// The message key of the title.
     pub(super) title: &'static str,
     pub(super) columns: Vec<Column>,
-    /// The primary key.
+    /// The primary key, which is empty if the table has none.
     pub(super) key: &'static [&'static str],
     /// The foreign keys. Their columns have the same names in both tables.
     pub(super) foreign_keys: &'static [&'static Reference],
@@ -43,7 +44,8 @@ pub(super) struct Column {
     pub(super) name: &'static str,
     /// The message key of the title, if any.
     pub(super) title: Option<String>,
-    pub(super) is_number: bool,
+    /// The type in the Table Schema: `string`, `integer` or `number`.
+    pub(super) kind: &'static str,
     /// Whether every cell has a value.
     pub(super) is_required: bool,
 }
@@ -53,11 +55,11 @@ const OPTIONS: Reference = Reference { table: "options", key: &["election", "con
 
 impl Column {
     fn text(name: &'static str, title: &str) -> Self {
-        Self { name, title: Some(title.to_owned()), is_number: false, is_required: true }
+        Self { name, title: Some(title.to_owned()), kind: "string", is_required: true }
     }
 
     fn number(name: &'static str, title: &str) -> Self {
-        Self { is_number: true, ..Self::text(name, title) }
+        Self { kind: "integer", ..Self::text(name, title) }
     }
 
     fn optional(self) -> Self {
@@ -78,12 +80,31 @@ fn station_columns() -> Vec<Column> {
 
 /// Builds all tables, the most important first.
 pub(super) fn build_all(source: &Source) -> Result<Vec<Table>, Error> {
-    let mut tables = vec![votes_table(source), ballots_table(source), options_table(source)];
+    let mut tables =
+        vec![votes_table(source), ballots_table(source), options_table(source), outcome_table(source.record)];
     tables.extend((!source.record.parts.figures.is_empty()).then(|| parts_table(source.record)));
     tables.extend((!source.record.deputies.is_empty()).then(|| deputies_table(source.record)));
     let has_annulments = source.record.election.contests.iter().any(|contest| !contest.annulments.is_empty());
     tables.extend(has_annulments.then(|| annulled_table(source.record)));
     tables.into_iter().collect()
+}
+
+/// Builds `outcome.csv`, as it is in the result. It has no key, because two candidates may have the same name.
+fn outcome_table(record: &Record) -> Result<Table, Error> {
+    let decimal = |name, title| Column { kind: "number", ..Column::text(name, title).optional() };
+    let columns = vec![
+        Column::text("contest", "stations-contest"),
+        Column::text("constituency", "column-constituency"),
+        Column::number("round", "column-round"),
+        Column::text("name", "column-option"),
+        Column::text("party", "protocol-party").optional(),
+        decimal("votes", "column-votes"),
+        decimal("percent", "column-share"),
+        Column::text("status", "column-result"),
+        Column::number("seats", "column-seats").optional(),
+    ];
+    let bytes = outcome_csv(record)?;
+    Ok(Table { file: outcome_csv::FILE, title: "column-outcome", columns, key: &[], foreign_keys: &[], bytes })
 }
 
 /// Builds `annulled.csv`, with a row for each figure of an annulled station. No other table has these figures.
@@ -228,7 +249,7 @@ fn ballots_table(source: &Source) -> Result<Table, Error> {
 /// Builds `options.csv`, with the options of each ballot paper. Option identifiers are unique only within a ballot
 /// paper.
 fn options_table(source: &Source) -> Result<Table, Error> {
-    let bare = |name, is_required| Column { name, title: None, is_number: false, is_required };
+    let bare = |name, is_required| Column { name, title: None, kind: "string", is_required };
     let mut columns = ballot_paper_columns();
     columns.push(Column::text("option", "column-option"));
     columns.extend([bare("role", true), bare("kk", false), bare("ru", false), bare("en", false)]);

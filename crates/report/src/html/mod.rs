@@ -29,16 +29,19 @@ use crate::view::commission::{CommissionView, signs_by_hand};
 use crate::view::contest::{self, ConstituencyView, ContestView};
 use crate::view::corrections::CorrectionsView;
 use crate::view::deputies::ListDeputies;
+use crate::view::elected::Elected;
 use crate::view::facts::{self, Fact};
 use crate::view::headline::Headline;
 use crate::view::inputs::InputsView;
 use crate::view::law;
 use crate::view::lower_commissions::{self, AcceptedRow};
+use crate::view::near_misses::near_misses;
 use crate::view::near_threshold::Lens;
+use crate::view::palette::Palette;
 use crate::view::parts::PartsTable;
 use crate::view::previous::PreviousView;
 use crate::view::status::{self, banner, reasons};
-use crate::view::{palette, rounds, titles};
+use crate::view::{rounds, titles};
 use saylau_i18n::{Values, Words, numbers};
 use saylau_record::digest;
 use saylau_record::error::Error;
@@ -98,8 +101,11 @@ struct Part<'a> {
     caption: Option<String>,
     /// The message key of the heading above the constituencies (regions, for the Senate).
     places: &'static str,
-    /// The closest margins.
+    elected: Vec<Elected>,
+    /// The near misses of a threshold or quorum, followed by the closest margins.
     nearest: Vec<MarginView>,
+    /// The other margins, which are folded.
+    more: Vec<MarginView>,
     no_margins: Option<String>,
     /// The comparison with an earlier election.
     since: Option<PreviousView>,
@@ -171,6 +177,7 @@ impl Part<'_> {
         let decided = only_contest.and_then(ContestView::only);
         let sections = [
             ("certain", "section-certain", self.certain().is_some()),
+            ("elected", "section-elected", !self.elected.is_empty()),
             ("1", self.places, only_contest.is_some() && decided.is_none()),
             ("deputies", "seated-title", !self.deputies.is_empty()),
             ("parts", "parts-title", !self.parts.is_empty()),
@@ -227,11 +234,7 @@ fn render_report(record: &Record, stations: Stations, signed: &[Id], alone: bool
         }
         parts.push(render_part(record, (signed, alone), (&headline, chamber), stations.number, &words, &sha256)?);
     }
-    let head = PageHead {
-        title: &shared.0,
-        description: &shared.1,
-        custom_style: palette::party_colours_css(&record.election),
-    };
+    let head = PageHead { title: &shared.0, description: &shared.1, custom_style: Palette::new(record).css() };
     render_page(&head, |words| banner(record, words), parts, EmbeddedData::Stations(stations))
 }
 
@@ -322,7 +325,9 @@ fn render_part(
 ) -> Result<String, Error> {
     let language = words.language();
     let in_order = rounds::display_order(record);
-    let contests: Vec<_> = in_order.iter().filter_map(|entry| ContestView::new(record, *entry, words)).collect();
+    let palette = Palette::new(record);
+    let contests: Vec<_> =
+        in_order.iter().filter_map(|entry| ContestView::new(record, *entry, &palette, words)).collect();
     let lead = in_order.first().map(|(_, contest, _)| *contest);
     // The page is rendered before anyone signs, and again after each signature.
     let state = State::with_signers(record, signed.len());
@@ -337,19 +342,22 @@ fn render_part(
     };
     let (state, state_class) = match state {
         State::Certified { .. } => (status::label(record, &state, words), "ok"),
-        State::Counted | State::OwnRule if record.commission.as_ref().is_some_and(signs_by_hand) => {
-            (words.plain("state-counted-by-hand"), "final")
-        }
-        State::Counted | State::OwnRule if record.commission.is_some() => {
-            (words.plain("state-counted-with-commission"), "final")
-        }
-        state => (status::label(record, &state, words), if state.is_final() { "final" } else { "now" }),
+        state if record.provisional || !state.is_final() => (status::label(record, &state, words), "now"),
+        _ if record.commission.as_ref().is_some_and(signs_by_hand) => (words.plain("state-counted-by-hand"), "final"),
+        _ if record.commission.is_some() => (words.plain("state-counted-with-commission"), "final"),
+        state => (status::label(record, &state, words), "final"),
     };
     let first = contests.first();
     let facts = lead.zip(first).map(|(lead, view)| facts::contest_facts(record, lead, view.turnout.clone(), words));
     let note = if alone { "stations-need-script" } else { "stations-without-script" };
     let note = || words.say(note, &Values::default().number("stations", stations, words));
     let (title, inputs) = (titles::election(&record.election, words), InputsView::new(record, words));
+    let margins = closeness::closest_margins(record, MAX_MARGINS, words);
+    let mut nearest = near_misses(record, &margins, MAX_MARGINS, words);
+    // Fill the last row of three cards with margins.
+    let cards = (nearest.len() + 1).next_multiple_of(3);
+    nearest.extend(margins);
+    let more = nearest.split_off(cards.min(nearest.len()));
     let part = Part {
         code: language.code(),
         caption: lead.zip(first).and_then(|(lead, view)| caption(lead, view, contests.len(), &title)),
@@ -368,9 +376,11 @@ fn render_part(
         facts: facts.unwrap_or_default(),
         progress,
         chamber,
-        nearest: closeness::closest_margins(record, MAX_MARGINS, words),
+        elected: Elected::all(record, &palette, words),
+        nearest,
+        more,
         no_margins: closeness::unavailable_note(record, words),
-        since: PreviousView::new(record, words),
+        since: PreviousView::new(record, &palette, words),
         deputies: ListDeputies::all(record, words),
         parts: PartsTable::all(record, words),
         stations_note: (stations > 1).then(note),

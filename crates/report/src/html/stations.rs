@@ -17,6 +17,7 @@ use saylau_tally::outcome::Determination;
 use saylau_tally::text::{Id, Language, Text};
 
 use super::packed::{self, Predictor};
+use crate::view::abstentions::Abstentions;
 use crate::view::commission_decisions::OmittedStations;
 use crate::view::near_threshold::NearThreshold;
 use crate::view::regions::base_is_all_ballots;
@@ -73,6 +74,7 @@ struct ContestNames {
     id: String,
     title: Name,
     accounts: Vec<&'static str>,
+    abstentions: Abstentions,
     constituencies: Vec<ConstituencyNames>,
     stations: usize,
     /// The predictor of each column: region, constituency, whether there is a protocol, the accounts, then the votes.
@@ -211,6 +213,7 @@ fn pack_contest(
         id: contest.id.to_string(),
         title: Name::from_text(&in_all_languages(|words| titles::contest(&record.election, contest, words))),
         accounts: accounts.iter().map(|account| account.name()).collect(),
+        abstentions: Abstentions::new(&record.mappings, &contest.id),
         constituencies: contest
             .constituencies
             .iter()
@@ -301,7 +304,8 @@ fn script_messages(language: Language, contests: &[ContestNames]) -> BTreeMap<St
     for name in ["found", "shown", "option", "voters"] {
         values = values.text(name, format!("{{{name}}}"));
     }
-    let accounts: BTreeSet<_> = contests.iter().flat_map(|contest| &contest.accounts).collect();
+    let accounts: BTreeSet<_> =
+        contests.iter().flat_map(|contest| &contest.accounts).chain(&["abstained", "invalid-or-abstained"]).collect();
     let accounts = accounts.into_iter().map(|account| format!("account-{account}"));
     let keys = MESSAGE_KEYS.into_iter().map(str::to_owned).chain(accounts);
     keys.map(|key| (key.clone(), words.say(&key, &values))).collect()

@@ -4,6 +4,7 @@ use saylau_tally::count::{Account, Count, Figure};
 
 use super::blocks::{Block, Column, spell_number};
 use super::contest::ContestPart;
+use crate::view::abstentions::Abstentions;
 use crate::view::quorum::Quorum;
 use crate::view::{accounts, assumptions};
 
@@ -38,7 +39,7 @@ impl ContestPart<'_> {
         }
         let stations = accounts::station_count(count).filter(|_| self.has_stations);
         let mut lines: Vec<_> = stations.map(|number| (words.plain("protocol-stations"), number)).into_iter().collect();
-        for row in accounts::rows(contest, &whole, words) {
+        for row in accounts::rows(contest, &whole, Abstentions::new(&record.mappings, &contest.id), words) {
             if row.account == Account::Invalid {
                 lines.extend(cast.map(|number| (words.plain("protocol-cast"), number)));
             }

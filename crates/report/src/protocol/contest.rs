@@ -14,6 +14,7 @@ use super::reading::strip_advice;
 use crate::view::accounts;
 use crate::view::contest::{ConstituencyView, ContestView, ballot_order, format_share};
 use crate::view::list_results::ListResults;
+use crate::view::palette::Palette;
 use crate::view::ranked::Table;
 
 /// The maximum number of constituencies in the signed text. With more, the figures move to an annex to keep the text
@@ -43,9 +44,10 @@ impl<'r> ContestPart<'r> {
     pub(super) fn new(
         record: &'r Record,
         (number, contest, result): (usize, &'r Contest, &'r ContestResult),
+        palette: &Palette,
         words: &'r Words,
     ) -> Option<Self> {
-        let view = ContestView::new(record, (number, contest, result), words)?;
+        let view = ContestView::new(record, (number, contest, result), palette, words)?;
         let has_stations = contest.kind != ContestKind::Senate && places::are_stations(record, contest);
         Some(Self { record, contest, result, view, has_stations, words })
     }

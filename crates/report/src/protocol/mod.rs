@@ -24,6 +24,7 @@ use saylau_record::signatures::Signatures;
 use saylau_record::state::State;
 use saylau_tally::text::Language;
 
+use crate::view::palette::Palette;
 use crate::view::{lower_commissions, notices, rounds, status, titles};
 use annexes::Annexes;
 use blocks::{Block, Section};
@@ -39,7 +40,7 @@ pub(crate) struct Protocol {
     commission: Option<String>,
     heading: String,
     title: String,
-    /// The day of voting.
+    /// The day of voting, and the status if only signatures are missing.
     day: String,
     /// The status printed on every sheet if the result is not final.
     watermark: Option<String>,
@@ -55,8 +56,8 @@ impl Protocol {
     /// Builds the protocol from a record, the digest of its `record.json` and its signatures.
     pub(crate) fn new(record: &Record, record_sha256: &str, signatures: &Signatures, language: Language) -> Self {
         let words = &Words::of(language);
-        let contests = rounds::display_order(record).into_iter();
-        let contests: Vec<_> = contests.filter_map(|entry| ContestPart::new(record, entry, words)).collect();
+        let (contests, palette) = (rounds::display_order(record).into_iter(), Palette::new(record));
+        let contests: Vec<_> = contests.filter_map(|entry| ContestPart::new(record, entry, &palette, words)).collect();
         let annexes = Annexes::new(record, &contests, words);
         let mut signed = vec![status_section(record, signatures, words)];
         signed.extend(contests.iter().flat_map(ContestPart::sections));
@@ -68,12 +69,16 @@ impl Protocol {
         signed.retain(|section| !section.blocks.is_empty());
         let title = titles::election(&record.election, words);
         let commission = record.commission.as_ref().map(|commission| commission.name.get(language).to_owned());
+        let mut day = format!("{}: {}", words.plain("protocol-day"), rounds::format_dates(record, words));
+        if let Some(status) = unsigned_status(record, signatures, words) {
+            day = format!("{day} · {status}");
+        }
         Self {
             language: language.code(),
             commission: commission.filter(|name| *name != title),
             heading: words.plain("protocol-heading"),
             title,
-            day: format!("{}: {}", words.plain("protocol-day"), rounds::format_dates(record, words)),
+            day,
             watermark: status::banner(record, words),
             signed,
             annexes: annexes.sections,
@@ -81,6 +86,17 @@ impl Protocol {
             record_sha256: record_sha256.to_owned(),
         }
     }
+}
+
+/// Returns the status of a result that lacks only signatures. It does not say so, because this protocol will be signed.
+fn unsigned_status(record: &Record, signatures: &Signatures, words: &Words) -> Option<String> {
+    match State::of(record, Some(signatures)) {
+        State::Counted | State::OwnRule if record.provisional => Some("state-provisional"),
+        State::OwnRule if record.commission.is_none() => Some("state-unofficial"),
+        State::Counted | State::OwnRule => Some("state-final"),
+        _ => None,
+    }
+    .map(|key| words.plain(key))
 }
 
 /// Returns the opening section: the part of the election covered, the status (unless only signatures are missing), the

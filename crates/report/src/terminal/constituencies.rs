@@ -9,6 +9,7 @@ use saylau_tally::outcome::{Determination, Outcome};
 
 use crate::terminal::table::{self, Align};
 use crate::terminal::votes::Round;
+use crate::view::abstentions::Abstentions;
 use crate::view::{contest, standing, titles};
 
 /// The maximum number of constituencies listed by default. Above it, only their outcomes are tallied. It is enough for
@@ -45,8 +46,8 @@ pub(super) fn lines(
         let round = Round::new(record, contest, determination, words);
         let number = |number: Option<u64>| number.map(|number| numbers::whole(number, words.language()));
         let figures = round.as_ref().map(|round| {
-            let account = |account| number(round.count.account(account));
-            [account(Account::OnList), number(round.ballots()), account(Account::Invalid), round.turnout()]
+            let [abstained, spoilt] = round.without_vote().map(|(_, figure)| number(figure));
+            [number(round.count.account(Account::OnList)), number(round.ballots()), abstained, spoilt, round.turnout()]
         });
         let outcome =
             round.and_then(|round| short_outcome(&round, contest.constituency(&determination.constituency)?, words));
@@ -59,12 +60,14 @@ pub(super) fn lines(
     let heading = |(key, column): (&str, usize)| {
         if rows.iter().any(|row| !row[column].is_empty()) { words.plain(key) } else { String::new() }
     };
-    let headings = [voters, "text-ballots", "text-spoilt", "column-turnout"].into_iter().zip(1..).map(heading);
+    let has_merged = Abstentions::new(&record.mappings, &contest.id) == Abstentions::AmongInvalid;
+    let spoilt = if has_merged { "text-spoilt-or-abstained" } else { "text-spoilt" };
+    let headings = [voters, "text-ballots", "text-abstained", spoilt, "text-turnout"].into_iter().zip(1..).map(heading);
     let fits = rows.iter().any(|row| row[0].chars().count() + 2 >= title.chars().count());
     let (above, corner) = if fits { (String::new(), title) } else { (title, String::new()) };
     let head: Vec<String> = [corner].into_iter().chain(headings).collect();
     rows.insert(0, head);
-    let columns = [Align::Left, Align::Right, Align::Right, Align::Right, Align::Right, Align::Left];
+    let columns = [Align::Left, Align::Right, Align::Right, Align::Right, Align::Right, Align::Right, Align::Left];
     let share = result
         .determinations
         .iter()

@@ -7,12 +7,13 @@ use saylau_i18n::{Values, Words, numbers};
 use saylau_record::record::Record;
 use saylau_tally::count::{Account, Count};
 use saylau_tally::election::{Constituency, Contest, ContestKind};
-use saylau_tally::outcome::{Comparison, Determination, Outcome};
+use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::text::Id;
 
 use crate::terminal::summary::share_base;
 use crate::terminal::table::{self, Align};
-use crate::view::list_results::ListResults;
+use crate::view::abstentions::Abstentions;
+use crate::view::list_results::{ListResults, shortfall};
 use crate::view::quorum::Quorum;
 use crate::view::ranked::Ranked;
 use crate::view::regions::base_is_all_ballots;
@@ -109,19 +110,29 @@ impl<'r> Round<'r> {
         contest::ballot_order(self.paper, &self.count).into_iter().map(|index| &self.paper.options[index].id)
     }
 
-    /// Returns the rows below the votes, each as a message key with a number, a share or both.
-    fn accounts(&self) -> [(&'static str, [String; 2]); 5] {
-        let (ballots, spoilt) = (self.ballots(), self.count.account(Account::Invalid));
+    /// Returns the abstentions and the invalid ballots, each with the suffix of its message key.
+    pub(super) fn without_vote(&self) -> [(&'static str, Option<u64>); 2] {
+        Abstentions::new(&self.record.mappings, &self.contest.id).short_rows(&self.count)
+    }
+
+    /// Returns the rows below the votes, each as a label with a number, a share or both.
+    fn accounts(&self) -> [(String, [String; 2]); 6] {
+        let ballots = self.ballots();
         let votes = self.count.votes_cast().ok().filter(|_| ballots.is_none());
-        let spoilt_in_base = spoilt.filter(|spoilt| *spoilt > 0 && ballots == Some(self.share_base()));
-        let entitled = if self.contest.kind == ContestKind::Senate { "text-electors" } else { "text-voters" };
+        let [abstained, spoilt] = self.without_vote().map(|(label, number)| {
+            let in_base = number.filter(|number| *number > 0 && ballots == Some(self.share_base()));
+            (label, [self.number(number), self.share(in_base)])
+        });
+        let entitled = if self.contest.kind == ContestKind::Senate { "electors" } else { "voters" };
         [
-            ("text-votes", [self.number(votes), String::new()]),
-            ("text-spoilt", [self.number(spoilt), self.share(spoilt_in_base)]),
-            ("text-ballots", [self.number(ballots), String::new()]),
+            ("votes", [self.number(votes), String::new()]),
+            abstained,
+            spoilt,
+            ("ballots", [self.number(ballots), String::new()]),
             (entitled, [self.number(self.count.account(Account::OnList)), String::new()]),
-            ("column-turnout", [String::new(), self.turnout().unwrap_or_default()]),
+            ("turnout", [String::new(), self.turnout().unwrap_or_default()]),
         ]
+        .map(|(label, cells)| (self.words.plain(&format!("text-{label}")), cells))
     }
 
     /// Returns the outcome mark of an option. A sole winner is not marked if the headline already names them.
@@ -150,9 +161,8 @@ impl<'r> Round<'r> {
 
     /// Formats the shortfall of a list that missed the threshold by at most one per cent of the base.
     fn shortfall_note(&self, id: &Id) -> Option<String> {
-        let Comparison { part, whole, bar, .. } = self.lists.list_threshold(id)?;
-        let shortfall =
-            bar.least(whole)?.checked_sub(part).filter(|shortfall| (1..=whole / 100).contains(shortfall))?;
+        let comparison = self.lists.list_threshold(id)?;
+        let shortfall = shortfall(comparison).filter(|votes| *votes <= comparison.whole / 100)?;
         Some(self.words.say("mark-short", &Values::default().number("votes", shortfall, self.words)))
     }
 
@@ -176,7 +186,7 @@ impl<'r> Round<'r> {
             if has_other_round && self.contest.first_round().is_some() && !base_is_ballots {
                 words.say("text-runoff-base", &Values::default().number("base", self.share_base(), words))
             } else {
-                contest::base_line(self.determination, self.share_base(), words)
+                contest::base_line(self.record, self.contest, self.determination, self.share_base(), words)
             }
         });
         self.quorum().map(|quorum| quorum.said).into_iter().chain(needed).chain(base).collect()
@@ -224,8 +234,8 @@ pub(super) fn lines(rounds: &[Round], is_single: bool, all: bool) -> Vec<String>
         let votes = others.iter().filter_map(|id| round.votes(id)).reduce(u64::saturating_add);
         [round.number(votes), round.share(votes)]
     });
-    for (at, (key, _)) in last.accounts().iter().enumerate() {
-        add(words.plain(key), String::new(), &|round| round.accounts()[at].1.clone());
+    for (at, (label, _)) in last.accounts().into_iter().enumerate() {
+        add(label, String::new(), &|round| round.accounts()[at].1.clone());
     }
 
     let headings: Vec<String> = match rounds {

@@ -4,6 +4,7 @@ use super::stored::invalid_counts;
 use super::{CheckKind, CheckOutcome, StoredResult, Verifiable};
 use crate::documents::{BROWSER_VERIFIER, Documents};
 use crate::findings_csv::{self, StationFinding};
+use crate::outcome_csv;
 use crate::releases::RELEASED_VERIFIERS;
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_record::certification::{self, Certification};
@@ -41,7 +42,9 @@ pub(super) fn run_record_check(
         CheckKind::Edition => check_edition(&record.edition).into(),
         CheckKind::Outcomes => {
             let edition = record.edition.law()?;
-            check_outcomes(record, edition).into()
+            check_outcomes(record, edition)
+                .or_else(|| check_outcome_csv(stored.file(outcome_csv::FILE)?, record))
+                .into()
         }
         CheckKind::Corrections => stored.check_counts(record, |counts| corrections::check(record, counts))?,
         CheckKind::Findings => {
@@ -266,6 +269,10 @@ pub(super) fn check_outcomes(record: &Record, edition: &law::Edition) -> Option<
         Ok(rebuilt) => json_difference("results", &rebuilt, &record.results),
         Err(error) => Some(difference("record.json", "results", error.to_string(), "outcomes")),
     }
+}
+
+fn check_outcome_csv(bytes: &[u8], record: &Record) -> Option<Difference> {
+    Difference::of_lines(outcome_csv::FILE, &outcome_csv(record).unwrap_or_default(), bytes)
 }
 
 /// Returns the first difference in figures or outcomes between the recomputed result and one written by another

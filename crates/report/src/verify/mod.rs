@@ -24,6 +24,7 @@ use saylau_i18n::Words;
 use saylau_record::certification::Certification;
 use saylau_record::error::Error;
 use saylau_record::record::Record;
+use saylau_record::release::is_later;
 use saylau_record::state::State;
 
 pub(crate) use self::checks::{
@@ -198,6 +199,10 @@ impl Verifiable for Record {
         let has_empty_corrections =
             self.corrections.as_ref().is_some_and(|table| table.made.is_empty() && table.withheld.is_empty());
         !self.mappings.is_empty() && unread.count() > usize::from(has_empty_corrections)
+    }
+
+    fn needs_optional_file(&self) -> bool {
+        !is_later("saylau 0.7.0", &self.program)
     }
 
     fn election(&self) -> Option<&Election> {

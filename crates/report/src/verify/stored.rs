@@ -72,6 +72,10 @@ pub(crate) trait Verifiable: Stored {
     fn counts_copy(&self) -> bool {
         false
     }
+    /// Returns `true` if the result must have the optional file of its kind.
+    fn needs_optional_file(&self) -> bool {
+        false
+    }
     /// Returns the election, if the record has one.
     fn election(&self) -> Option<&Election> {
         None
@@ -275,7 +279,8 @@ impl<R: Verifiable> StoredResult<R> {
     }
 
     pub(super) fn check_file_names(&self) -> CheckOutcome {
-        if let Some(missing) = self.form.files.iter().find(|name| !self.files.contains_key(*name)) {
+        let optional = self.form.sometimes.filter(|_| self.record().is_some_and(R::needs_optional_file));
+        if let Some(missing) = self.form.files.iter().chain(&optional).find(|name| !self.files.contains_key(*name)) {
             return CheckOutcome::Failed(file_difference(missing, msg!("noun-file"), msg!("noun-nothing")));
         }
         match self.unexpected.first() {

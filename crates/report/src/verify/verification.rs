@@ -234,7 +234,7 @@ pub enum CheckKind {
     Votes,
     /// The edition's parameters match their digest.
     Edition,
-    /// Applying the law to the record's sums reproduces its outcomes and steps.
+    /// Applying the law to the record's sums reproduces its outcomes and steps, and `outcome.csv` matches them.
     Outcomes,
     /// `findings.csv` matches the record's findings.
     Findings,

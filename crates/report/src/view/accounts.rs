@@ -5,6 +5,8 @@ use saylau_record::record::Record;
 use saylau_tally::count::{Account, Count, Figure};
 use saylau_tally::election::{Constituency, Contest, ContestKind};
 
+use crate::view::abstentions::Abstentions;
+
 /// One row of the ballot accounts.
 pub(crate) struct AccountRow {
     pub(crate) account: Account,
@@ -46,17 +48,17 @@ pub(crate) fn sum_counts<'a>(counts: impl Iterator<Item = &'a Count>) -> Count {
     all
 }
 
-/// Returns the accounts of a count in protocol order.
-pub(crate) fn rows(contest: &Contest, count: &Count, words: &Words) -> Vec<AccountRow> {
+/// Returns the accounts of a count in protocol order. Abstentions follow the invalid ballots, which exclude them.
+pub(crate) fn rows(contest: &Contest, count: &Count, abstentions: Abstentions, words: &Words) -> Vec<AccountRow> {
     let language = words.language();
     let on_list = count.account(Account::OnList).filter(|voters| *voters > 0);
-    let row = |(account, figure): (&Account, &Figure)| AccountRow {
-        account: *account,
+    let row = |(account, figure): (Account, Figure)| AccountRow {
+        account,
         of_voters: on_list
             .map(|voters| (numbers::permille(figure.sum, voters), numbers::percent(figure.sum, voters, language))),
         name: match account {
             Account::OnList if contest.kind == ContestKind::Senate => words.plain("account-electors"),
-            _ => words.plain(&format!("account-{}", account.name())),
+            _ => words.plain(&abstentions.account_key(account)),
         },
         number: figure.sum,
         sum: numbers::whole(figure.sum, language),
@@ -66,10 +68,18 @@ pub(crate) fn rows(contest: &Contest, count: &Count, words: &Words) -> Vec<Accou
         }),
     };
     // A file that reports only invalid ballots does not imply that none were blank.
-    let is_stated = |(account, figure): &(&Account, &Figure)| {
-        figure.sum > 0 || !matches!(account, Account::Blank | Account::Overvoted)
+    let is_abstentions = |account| account == Account::Blank && abstentions == Abstentions::Blank;
+    let is_stated = |(account, figure): &(Account, Figure)| {
+        figure.sum > 0 || is_abstentions(*account) || !matches!(account, Account::Blank | Account::Overvoted)
     };
-    count.accounts.iter().filter(is_stated).map(row).collect()
+    let figures = count
+        .accounts
+        .iter()
+        .map(|(&account, &figure)| (account, Figure { sum: abstentions.figure(account, figure.sum, count), ..figure }));
+    let mut rows: Vec<_> = figures.filter(is_stated).map(row).collect();
+    // Overvoted ballots are labelled as a part of the row above them.
+    rows.sort_by_key(|row| if is_abstentions(row.account) { (Account::Overvoted, 1) } else { (row.account, 0) });
+    rows
 }
 
 /// Returns the number of stations in a count, or `None` for a single row, which may be a published total.

@@ -7,8 +7,9 @@ use saylau_tally::law::Edition;
 use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::text::{Id, Text};
 
-use crate::view::contest::{is_waiting, option_colours};
+use crate::view::contest::is_waiting;
 use crate::view::hemicycle::{self, Hemicycle};
+use crate::view::palette::Palette;
 use crate::view::titles::{self, is_majilis};
 use crate::view::{assumptions, rounds};
 use saylau_i18n::{Values, Words, numbers};
@@ -248,6 +249,7 @@ fn tally_seats(
     words: &Words,
 ) -> Option<(BTreeMap<Holder, SeatTally>, u64, u64)> {
     let (mut won, mut open, mut unfilled) = (BTreeMap::new(), 0, 0);
+    let palette = Palette::new(record);
     for (contest, determination) in settled {
         let constituency = contest.constituency(&determination.constituency)?;
         let count = record
@@ -256,7 +258,7 @@ fn tally_seats(
         // A party that was stated after the runoff appears only on the first round's ballot paper.
         let first =
             contest.first_round().and_then(|first| record.election.contest(first)?.constituency(&constituency.id));
-        let colours = count.map_or_default(|count| option_colours(record, contest, constituency, count));
+        let colours = count.map_or_default(|count| palette.paper(contest, constituency, count));
         let ballot = |id: &Id| {
             let option = constituency.option(id)?;
             let earlier = first.and_then(|first| first.option(id)).filter(|_| option.party.is_none());

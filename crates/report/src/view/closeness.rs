@@ -7,9 +7,9 @@ use saylau_tally::outcome::Determination;
 use saylau_tally::text::Id;
 
 use crate::terminal::summary;
-use crate::view::list_results::ListResults;
+use crate::view::list_results::{ListResults, shortfall};
 use crate::view::margins::{Lead, describe_closest};
-use crate::view::{contest, titles};
+use crate::view::titles;
 use saylau_i18n::numbers;
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Values, Words};
@@ -18,10 +18,10 @@ use saylau_record::record::Record;
 /// A close margin, formatted for display.
 pub(crate) struct MarginView {
     /// The contest and constituency, or an empty string if the election has only one.
-    place: String,
+    pub(super) place: String,
     /// The size of the margin, in votes or ballots.
     pub(crate) figure: String,
-    sentence: String,
+    pub(super) sentence: String,
 }
 
 /// A close margin before formatting.
@@ -148,7 +148,9 @@ pub(crate) struct Certain {
 
 /// An option and the range of its possible final share.
 pub(crate) struct OptionView {
+    pub(crate) id: Id,
     pub(crate) said: String,
+    /// The colour, which is neutral until the view of the constituency sets it.
     pub(crate) colour: usize,
     /// The CSS class: `sure`, `open` or `out`.
     pub(crate) class: &'static str,
@@ -189,9 +191,8 @@ pub(crate) fn certainty_view(
     let count = record.count_of(&contest.id, &determination.constituency);
     let view = |option: &OptionStanding| OptionView {
         said: describe_standing(option, determination, &names, words),
-        colour: constituency
-            .zip(count)
-            .map_or(0, |(paper, count)| contest::option_colour(record, contest, paper, count, &option.option)),
+        id: option.option.clone(),
+        colour: 0,
         class: match option.standing {
             Standing::Certain | Standing::GoesOn => "sure",
             Standing::Open => "open",
@@ -228,10 +229,12 @@ fn describe_standing(prospect: &OptionStanding, determination: &Determination, n
         (Standing::Certain, Some(_)) => words.say("certain-admitted", &values()),
         (Standing::GoesOn, _) => words.say("certain-goes-on", &values()),
         (Standing::OutOfReach, _) => words.say("certain-out-of-reach", &values()),
-        (Standing::Open, _) => match shortfall(&prospect.option, determination) {
-            Some(short) => words.say("certain-short", &values().number("short", short, words)),
-            None => words.say("certain-open", &values()),
-        },
+        (Standing::Open, _) => {
+            match ListResults::new(determination).list_threshold(&prospect.option).and_then(shortfall) {
+                Some(short) => words.say("certain-short", &values().number("short", short, words)),
+                None => words.say("certain-open", &values()),
+            }
+        }
     };
     match &prospect.seats {
         Some(seats) if prospect.standing != Standing::OutOfReach => {
@@ -241,10 +244,4 @@ fn describe_standing(prospect: &OptionStanding, determination: &Determination, n
         }
         _ => text_so_far,
     }
-}
-
-/// Returns the number of votes that a list still needs to reach its threshold.
-fn shortfall(option: &Id, determination: &Determination) -> Option<u64> {
-    let comparison = ListResults::new(determination).list_threshold(option).filter(|comparison| !comparison.met)?;
-    comparison.bar.least(comparison.whole)?.checked_sub(comparison.part)
 }

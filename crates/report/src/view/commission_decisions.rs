@@ -38,7 +38,8 @@ impl OmittedStations {
         let accepted = record.acceptances.iter().filter(|accepted| accepted.code == MISSING);
         let accepted = accepted.filter(|accepted| accepted.contest.as_ref().is_none_or(|id| *id == contest.id));
         for station in accepted.filter_map(|accepted| accepted.station.clone()) {
-            let name_only = MissingStation { constituency: None, station, region: None, on_list: None };
+            let name_only =
+                MissingStation { constituency: None, station, region: None, on_list: None, rejected: false };
             named.insert(name_only.station.clone(), name_only);
         }
         for station in accepted_findings(record, MISSING, &contest.id).filter_map(missing_station) {
@@ -106,7 +107,7 @@ pub(crate) fn missing_station(finding: &Finding) -> Option<MissingStation> {
         Some(Value::Text(constituency)) => Id::new(constituency.as_str()).ok(),
         _ => None,
     };
-    Some(MissingStation { constituency, station: finding.station.clone()?, region: None, on_list })
+    Some(MissingStation { constituency, station: finding.station.clone()?, region: None, on_list, rejected: false })
 }
 
 /// Returns the listed and accepted findings with the given code and contest.

@@ -11,16 +11,19 @@ use saylau_tally::share::Threshold;
 use saylau_tally::text::Id;
 
 use crate::terminal::summary;
+use crate::view::abstentions::Abstentions;
 use crate::view::accounts::{self, AccountRow};
 use crate::view::closeness::{self, Certain};
-use crate::view::list_results::ListResults;
+use crate::view::list_results::{ListResults, shortfall_note};
+use crate::view::list_totals::ListTotals;
 use crate::view::map::MapView;
 use crate::view::near_threshold::{Lens, NearThreshold};
+use crate::view::palette::Palette;
 use crate::view::quorum::Quorum;
 use crate::view::ranked::Ranked;
 use crate::view::regions::{RegionTable, base_is_all_ballots};
 use crate::view::steps::{self, Block};
-use crate::view::{palette, rounds, standing, titles};
+use crate::view::{rounds, standing, titles};
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Values, Words, citation, numbers};
 use saylau_record::record::Record;
@@ -38,6 +41,8 @@ pub(crate) struct ContestView {
     pub(crate) day: Option<String>,
     /// The constituencies. A national contest has exactly one.
     pub(crate) constituencies: Vec<ConstituencyView>,
+    /// The votes and seats of the lists in all constituencies.
+    pub(crate) totals: Option<ConstituencyView>,
     /// The number of constituencies with each outcome. Empty for a national contest.
     pub(crate) tally: String,
     pub(crate) accounts: Vec<AccountRow>,
@@ -50,6 +55,7 @@ pub(crate) struct ContestView {
 
 /// The result in one constituency.
 #[expect(clippy::struct_excessive_bools, reason = "templates test each flag separately")]
+#[derive(Default)]
 pub(crate) struct ConstituencyView {
     pub(crate) anchor: String,
     /// The constituency's identifier.
@@ -86,6 +92,7 @@ pub(crate) struct ConstituencyView {
 }
 
 /// One row in a table of options.
+#[derive(Default)]
 pub(crate) struct OptionRow {
     pub(crate) name: String,
     /// A candidate's party, or the full name of a list.
@@ -101,6 +108,8 @@ pub(crate) struct OptionRow {
     pub(crate) seats: String,
     /// A short outcome label, which may be empty.
     pub(crate) mark: String,
+    /// The votes that a list lacks to reach its threshold.
+    pub(crate) shortfall: Option<String>,
     /// Whether the option won a seat, a place in the runoff or the vote.
     pub(crate) won: bool,
 }
@@ -109,6 +118,7 @@ impl ContestView {
     pub(crate) fn new(
         record: &Record,
         (number, contest, result): (usize, &Contest, &ContestResult),
+        palette: &Palette,
         words: &Words,
     ) -> Option<Self> {
         let sums = record.sums.iter().find(|sums| sums.contest == contest.id)?;
@@ -117,7 +127,7 @@ impl ContestView {
         let mut constituencies: Vec<_> = determinations
             .filter_map(|(determination, index)| {
                 let anchor = format!("{anchor}-{index}");
-                ConstituencyView::new(record, contest, sums, determination, anchor, words)
+                ConstituencyView::new(record, contest, sums, determination, anchor, palette, words)
             })
             .collect();
         // Unnumbered constituencies keep the election's order, which may be official.
@@ -142,12 +152,14 @@ impl ContestView {
             kind: Some(titles::kind(record, contest, words)).filter(|kind| !title.starts_with(kind)),
             title,
             day: rounds::format_round_date(record, contest, words),
+            totals: ListTotals::new(record, contest, result, words)
+                .map(|totals| totals.to_view(contest, palette, words)),
             tally,
-            accounts: accounts::rows(contest, &nation, words),
+            accounts: accounts::rows(contest, &nation, Abstentions::new(&record.mappings, &contest.id), words),
             turnout: accounts::turnout(contest, &nation, words).filter(|_| !has_quorum),
             constituencies,
             regions,
-            map: MapView::new(record, contest, sums, only, words),
+            map: MapView::new(record, contest, sums, only, palette, words),
             is_ranked: contest.ranked_reading().is_some(),
         })
     }
@@ -190,6 +202,7 @@ impl ConstituencyView {
         sums: &ContestSums,
         determination: &Determination,
         anchor: String,
+        palette: &Palette,
         words: &Words,
     ) -> Option<Self> {
         let election = &record.election;
@@ -207,7 +220,10 @@ impl ConstituencyView {
         // If no station has reported, show no figures rather than zeros.
         let reported = !counting || sums.constituencies.contains_key(&constituency.id);
         let near = NearThreshold::find(determination);
+        let colours = palette.paper(contest, constituency, count);
+        let colour = |id: &Id| colours.get(id).copied().unwrap_or(0);
         let standing = RowContext {
+            colours: &colours,
             determination,
             outcome,
             base: base_number,
@@ -217,15 +233,15 @@ impl ConstituencyView {
         };
         let options =
             if reported { option_rows(record, contest, constituency, count, &standing, words) } else { Vec::new() };
-        let lens = near.as_ref().filter(|_| reported).and_then(|near| {
-            let colour = option_colour(record, contest, constituency, count, &near.option);
-            Some((names.short().option(&near.option), colour, near.lens(words)?))
-        });
+        let lens = near
+            .as_ref()
+            .filter(|_| reported)
+            .and_then(|near| Some((names.short().option(&near.option), colour(&near.option), near.lens(words)?)));
         let region = constituency.region.as_ref().map_or_default(|id| region_name(election, id, words));
         // A runoff has no threshold, and its base may differ from that of the first round, so state it.
         let base = stated
             .or((contest.round != Round::First && reported).then_some(base_number))
-            .map(|base| base_line(determination, base, words));
+            .map(|base| base_line(record, contest, determination, base, words));
         let base = contest.ranked_reading().map(|_| words.plain("ranked-first-only")).or(base);
         let point = bar.map(|comparison| numbers::permille(threshold_votes(comparison), comparison.whole));
         let bar = describe_votes_needed(contest, determination, counting, words).zip(point);
@@ -233,6 +249,14 @@ impl ConstituencyView {
             if counting { Default::default() } else { (&determination.steps[..], &determination.flags[..]) };
         let kind = outcome_kind(record, contest, determination);
         let outcome_text = standing::outcome(record, contest, determination, words);
+        let mut certain = closeness::certainty_view(record, &contest.id, determination, words);
+        for option in certain.iter_mut().flat_map(|certain| &mut certain.options) {
+            option.colour = colour(&option.id);
+        }
+        let mut ranked = Ranked::new(record, contest, determination, words);
+        for (place, bar) in ranked.iter_mut().flat_map(|ranked| &mut ranked.bars).enumerate() {
+            bar.colour = constituency.option(&bar.id).filter(|_| bar.won).map_or(0, |option| palette.at(option, place));
+        }
         Some(Self {
             anchor,
             id: constituency.id.to_string(),
@@ -249,8 +273,8 @@ impl ConstituencyView {
             seats: matches!(outcome, Some(Outcome::Seats { .. })),
             bar,
             lens,
-            certain: closeness::certainty_view(record, &contest.id, determination, words),
-            ranked: Ranked::new(record, contest, determination, words),
+            certain,
+            ranked,
             steps: steps::blocks(steps, &names, words),
             flags: flags
                 .iter()
@@ -329,8 +353,18 @@ pub(crate) fn tally(record: &Record, contest: &Contest, result: &ContestResult, 
 }
 
 /// Returns a sentence that states the base of the percentages.
-pub(crate) fn base_line(determination: &Determination, base: u64, words: &Words) -> String {
-    let key = if base_is_all_ballots(determination) { "base-of-ballots" } else { "base-of-votes" };
+pub(crate) fn base_line(
+    record: &Record,
+    contest: &Contest,
+    determination: &Determination,
+    base: u64,
+    words: &Words,
+) -> String {
+    let key = match Abstentions::new(&record.mappings, &contest.id) {
+        _ if !base_is_all_ballots(determination) => "base-of-votes",
+        Abstentions::None => "base-of-ballots",
+        _ => "base-with-abstentions",
+    };
     words.say(key, &Values::default().number("base", base, words))
 }
 
@@ -400,6 +434,7 @@ pub(crate) fn threshold_votes(comparison: Comparison) -> u64 {
 
 /// The context needed to build the option rows of a ballot paper.
 struct RowContext<'a> {
+    colours: &'a BTreeMap<&'a Id, usize>,
     determination: &'a Determination,
     outcome: Option<&'a Outcome>,
     base: u64,
@@ -419,7 +454,8 @@ fn option_rows(
     words: &Words,
 ) -> Vec<OptionRow> {
     let language = words.language();
-    let (order, colours) = (ballot_order(constituency, count), option_colours(record, contest, constituency, count));
+    let (order, colours) = (ballot_order(constituency, count), row_context.colours);
+    let shortfall_key = if contest.has_national_threshold() { "mark-short-nationally" } else { "mark-short" };
     let lists = ListResults::new(row_context.determination);
     let most = count.votes.iter().copied().max().unwrap_or(0);
     let clears = |votes: u64| row_context.bar.is_none_or(|bar| bar.bar.is_met(votes, bar.whole));
@@ -463,33 +499,13 @@ fn option_rows(
             below_bar: below == Some(place),
             seats: seats.map_or_default(|list| numbers::whole(list.taken(), language)),
             mark,
+            shortfall: row_context
+                .outcome
+                .and_then(|_| shortfall_note(shortfall_key, lists.list_threshold(&option.id)?, words)),
             won,
         }
     };
     order.into_iter().enumerate().map(row).collect()
-}
-
-/// Returns the colour of each option, based on its rank by votes. In a runoff, candidates keep their first-round colour.
-pub(crate) fn option_colours<'r>(
-    record: &'r Record,
-    contest: &Contest,
-    paper: &'r Constituency,
-    count: &'r Count,
-) -> BTreeMap<&'r Id, usize> {
-    let first = contest.first_round().and_then(|first| {
-        let first_paper = record.election.contest(first)?.constituency(&paper.id)?;
-        Some((first_paper, record.count_of(first, &paper.id)?))
-    });
-    let colours = |(paper, count): (&'r Constituency, &Count)| {
-        let options = ballot_order(paper, count).into_iter().map(|index| &paper.options[index]);
-        options.enumerate().map(|(place, option)| (&option.id, palette::colour(&record.election, option, place)))
-    };
-    [(paper, count)].into_iter().chain(first).flat_map(colours).collect()
-}
-
-/// Returns one of the [`option_colours`].
-pub(crate) fn option_colour(record: &Record, contest: &Contest, paper: &Constituency, count: &Count, id: &Id) -> usize {
-    option_colours(record, contest, paper, count).get(id).copied().unwrap_or(0)
 }
 
 /// Returns the option indices in display order, which also determines their colours: by votes, or yes before no for a

@@ -7,6 +7,7 @@ use saylau_tally::count::Account;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::finding::Severity;
 
+use crate::view::abstentions::Abstentions;
 use crate::view::accounts;
 use crate::view::commission_decisions::OmittedStations;
 
@@ -45,17 +46,14 @@ pub(crate) fn contest_facts(record: &Record, contest: &Contest, turnout: Option<
                 None => Fact::from_number("fact-stations", stations, words),
             }
         });
-    let voters = if contest.kind == ContestKind::Senate { "fact-electors" } else { "fact-voters" };
-    let figures = [
-        (voters, count.account(Account::OnList)),
-        ("fact-ballots", accounts::ballots_cast(contest, &count)),
-        ("fact-spoilt", count.account(Account::Invalid)),
-    ];
+    let voters = if contest.kind == ContestKind::Senate { "electors" } else { "voters" };
+    let figures = [(voters, count.account(Account::OnList)), ("ballots", accounts::ballots_cast(contest, &count))];
     // Ballot figures differ between contests, so show them only if there is just one.
     let is_single = record.election.contests.iter().filter(|contest| contest.first_round().is_none()).count() == 1;
-    let figures = figures
-        .into_iter()
-        .filter_map(|(key, number)| Some(Fact::from_number(key, number.filter(|_| is_single)?, words)));
+    let figures =
+        figures.into_iter().chain(Abstentions::new(&record.mappings, &contest.id).short_rows(&count)).filter_map(
+            |(key, number)| Some(Fact::from_number(&format!("fact-{key}"), number.filter(|_| is_single)?, words)),
+        );
     stations.into_iter().chain(figures).chain(turnout.map(|share| Fact::new("fact-turnout", 0, share, words))).collect()
 }
 

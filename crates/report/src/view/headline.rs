@@ -8,8 +8,9 @@ use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{DecisionKind, Determination, ListSeats, Outcome, QuestionKind, RecordedDecision};
 
 use crate::view::chamber::Chamber;
-use crate::view::contest::{is_open, option_colour};
+use crate::view::contest::is_open;
 use crate::view::near_threshold::NearThreshold;
+use crate::view::palette::Palette;
 use crate::view::{assumptions, commission_decisions, outstanding, rounds, standing, titles};
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Values, Words, numbers};
@@ -332,8 +333,9 @@ fn single_ballot_headline(
                 _ => out_key,
             };
             let colour = constituency.zip(count);
-            let colour = colour
-                .map_or(0, |(constituency, count)| option_colour(record, contest, constituency, count, &near.option));
+            let colour = colour.map_or(0, |(constituency, count)| {
+                Palette::new(record).option(contest, constituency, count, &near.option)
+            });
             (colour, names.option(&near.option), words.say(key, &values))
         })
     };

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use saylau_i18n::{Values, Words};
 use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome, Step, Value};
 use saylau_tally::text::Id;
 
@@ -47,4 +48,14 @@ impl<'d> ListResults<'d> {
     pub(crate) fn seats(&self, option: &Id) -> Option<&'d ListSeats> {
         self.seats.get(option).copied()
     }
+}
+
+/// Returns the number of votes that are missing to reach a threshold, or `None` if it is met.
+pub(crate) fn shortfall(comparison: Comparison) -> Option<u64> {
+    comparison.bar.least(comparison.whole)?.checked_sub(comparison.part).filter(|votes| *votes > 0)
+}
+
+/// Formats the [`shortfall`] with the message `key`.
+pub(crate) fn shortfall_note(key: &str, comparison: Comparison, words: &Words) -> Option<String> {
+    Some(words.say(key, &Values::default().number("votes", shortfall(comparison)?, words)))
 }

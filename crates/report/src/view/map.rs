@@ -9,8 +9,9 @@ use saylau_tally::election::{Contest, Role};
 use saylau_tally::outcome::{Comparison, Determination, Outcome};
 use saylau_tally::text::Id;
 
-use crate::view::contest::{self, ballot_order, option_colour};
+use crate::view::contest::{self, ballot_order};
 use crate::view::near_threshold::NearThreshold;
+use crate::view::palette::Palette;
 use crate::view::regions::{base, base_is_all_ballots};
 use crate::view::standing;
 use crate::view::tiles::{self, Tile};
@@ -68,6 +69,7 @@ impl MapView {
         contest: &Contest,
         sums: &ContestSums,
         only: Option<&Determination>,
+        palette: &Palette,
         words: &Words,
     ) -> Option<Self> {
         let places = tiles::tiles(&record.election)?;
@@ -83,7 +85,9 @@ impl MapView {
             modes.extend(draw(words.plain("map-reported"), &reported));
         }
         modes.extend(
-            only.and_then(|only| vote_modes(record, contest, sums, only, &places, words)).into_iter().flatten(),
+            only.and_then(|only| vote_modes(record, contest, sums, only, &places, palette, words))
+                .into_iter()
+                .flatten(),
         );
         modes.extend(draw(words.plain("column-turnout"), &turnout));
         (!modes.is_empty()).then_some(Self { modes })
@@ -139,6 +143,7 @@ fn vote_modes(
     sums: &ContestSums,
     only: &Determination,
     places: &[Tile],
+    palette: &Palette,
     words: &Words,
 ) -> Option<Vec<Mode>> {
     let constituency = contest.constituency(&only.constituency)?;
@@ -172,7 +177,7 @@ fn vote_modes(
         let [leader] = leading.as_slice() else {
             return (None, TileView { beside: words.plain("map-tie"), ..empty });
         };
-        let colour = option_colour(record, contest, constituency, nation, &constituency.options[*leader].id);
+        let colour = palette.option(contest, constituency, nation, &constituency.options[*leader].id);
         let base = base(count, all).unwrap_or(0);
         let tile = TileView {
             class: format!("tint p{colour}"),

@@ -3,6 +3,7 @@
 //! The report page and the printed documents are rendered from these views. Templates contain no legal logic, and views
 //! contain no markup.
 
+pub(crate) mod abstentions;
 pub(crate) mod accounts;
 pub(crate) mod annulments;
 pub(crate) mod assumptions;
@@ -14,17 +15,20 @@ pub(crate) mod completion;
 pub(crate) mod contest;
 pub(crate) mod corrections;
 pub(crate) mod deputies;
+pub(crate) mod elected;
 pub(crate) mod facts;
 pub(crate) mod headline;
 pub(crate) mod hemicycle;
 pub(crate) mod inputs;
 pub(crate) mod law;
 pub(crate) mod list_results;
+pub(crate) mod list_totals;
 pub(crate) mod live_count;
 pub(crate) mod lower_commissions;
 pub(crate) mod map;
 pub(crate) mod mappings;
 pub(crate) mod margins;
+pub(crate) mod near_misses;
 pub(crate) mod near_threshold;
 pub(crate) mod notices;
 pub(crate) mod outstanding;

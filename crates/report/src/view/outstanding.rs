@@ -52,8 +52,14 @@ fn describe(
     // The name of each place, whether any of it is counted, and how many of its stations are missing.
     let mut places: BTreeMap<(usize, String), (bool, u64)> = BTreeMap::new();
     let mut covered: BTreeSet<&Id> = contest.annulled_stations().map(|station| &station.constituency).collect();
-    let mut unplaced = Vec::new();
+    let (mut unplaced, mut rejected, mut rejected_regions) = (Vec::new(), Vec::new(), BTreeSet::new());
     for station in missing.filter(|station| !awaited.contains(&station.station)) {
+        if station.rejected {
+            rejected.push(visible(station.station.as_str()).into_owned());
+            rejected_regions.extend(&station.region);
+            covered.extend(&station.constituency);
+            continue;
+        }
         let index = station.constituency.as_ref().and_then(|id| positions.get(id).copied());
         let (place, has_begun) = match (&station.region, index.filter(|_| is_divided)) {
             (Some(region), _) => {
@@ -71,7 +77,7 @@ fn describe(
         covered.extend(&station.constituency);
         places.entry(place).or_insert((has_begun, 0)).1 += 1;
     }
-    for region in expected.iter().flat_map(|expected| &expected.regions) {
+    for region in expected.iter().flat_map(|expected| &expected.regions).filter(|id| !rejected_regions.contains(id)) {
         places.entry((0, region_name(region))).or_default();
     }
     for (index, paper) in contest.constituencies.iter().enumerate().filter(|_| is_divided) {
@@ -83,7 +89,12 @@ fn describe(
     let (begun, silent): (Vec<_>, Vec<_>) = places.into_iter().partition(|(_, (has_begun, _))| *has_begun);
     let silent = silent.into_iter().map(|((_, name), _)| name).collect();
     let begun = begun.into_iter().map(|((_, name), (_, stations))| format!("{name} ({stations})")).collect();
-    let sentences = [("outstanding-places", silent), ("outstanding-partly", begun), ("outstanding-stations", unplaced)];
+    let sentences = [
+        ("outstanding-places", silent),
+        ("outstanding-partly", begun),
+        ("outstanding-stations", unplaced),
+        ("outstanding-rejected", rejected),
+    ];
     let sentences = sentences.into_iter().filter(|(_, names)| !names.is_empty());
     sentences.map(|(key, names)| sentence(key, names, words)).collect::<Vec<_>>().join(" ")
 }

@@ -7,6 +7,7 @@ use saylau_tally::count::{Account, Count};
 use saylau_tally::election::{Constituency, Contest};
 use saylau_tally::text::visible;
 
+use crate::view::abstentions::Abstentions;
 use crate::view::{accounts, assumptions, titles};
 
 /// The summary table of one ballot paper.
@@ -39,7 +40,7 @@ impl PartsTable {
         let is_assumed = |account| {
             matches!(account, Account::Invalid | Account::InBoxes) && assumptions::lacks_invalid(record, contest)
         };
-        let mut lines = accounts::rows(contest, total, words);
+        let mut lines = accounts::rows(contest, total, Abstentions::None, words);
         lines.retain(|line| !is_assumed(line.account));
         let has_stations = are_stations(record, contest);
         let row = |(name, count): (String, &Count)| {

@@ -3,8 +3,9 @@
 use saylau_tally::election::Role;
 use saylau_tally::text::Id;
 
-use crate::view::contest::{self, ballot_order, option_colour};
+use crate::view::contest::{self, ballot_order};
 use crate::view::list_results::ListResults;
+use crate::view::palette::Palette;
 use crate::view::titles;
 use saylau_i18n::numbers;
 use saylau_i18n::wording::Names;
@@ -42,10 +43,13 @@ pub(crate) struct OptionChange {
 
 impl PreviousView {
     /// Builds the comparison, if the record names an earlier result and a shared contest is fully counted.
-    pub(crate) fn new(record: &Record, words: &Words) -> Option<Self> {
+    pub(crate) fn new(record: &Record, palette: &Palette, words: &Words) -> Option<Self> {
         let previous = record.previous.as_ref()?;
-        let contests: Vec<_> =
-            previous.contests.iter().filter_map(|then| compare_contest(record, previous, then, words)).collect();
+        let contests: Vec<_> = previous
+            .contests
+            .iter()
+            .filter_map(|then| compare_contest(record, palette, previous, then, words))
+            .collect();
         let date = numbers::date(previous.date, words.language());
         let title = format!("{}, {date}", previous.title.get(words.language()));
         (!contests.is_empty()).then_some(Self { title, contests })
@@ -54,6 +58,7 @@ impl PreviousView {
 
 fn compare_contest(
     record: &Record,
+    palette: &Palette,
     previous: &Previous,
     then: &PreviousContest,
     words: &Words,
@@ -84,7 +89,7 @@ fn compare_contest(
         let now = share(votes, seats, cast);
         OptionChange {
             name: names.option(id),
-            colour: option_colour(record, contest, constituency, count, id),
+            colour: palette.option(contest, constituency, count, id),
             // Show a dash rather than zero, since the option may have run under another name or identifier.
             said: match before {
                 Some(before) => format!("{} → {now}", share(before.votes, before.seats, then.votes)),

@@ -22,22 +22,22 @@ pub(crate) struct Quorum {
 impl Quorum {
     /// Returns `None` if the outcome does not depend on a quorum.
     pub(crate) fn new(determination: &Determination, names: &Names, words: &Words) -> Option<Self> {
-        let is_quorum_step = |step: &&Step| step.key.contains("quorum-") || step.key.starts_with("attendance-");
-        let steps = determination.steps.iter().filter(is_quorum_step);
-        let (compared, clauses): (Vec<_>, Vec<_>) =
-            steps.filter_map(|step| step.comparison.zip(wording::quorum_figures(step, names, words))).unzip();
+        let (compared, clauses): (Vec<_>, Vec<_>) = steps(determination)
+            .filter_map(|step| step.comparison.zip(wording::quorum_figures(step, names, words)))
+            .unzip();
         let first = compared.first()?;
         Some(Self {
             said: words.say("sentence", &Values::default().text("text", wording::capitalize(&clauses.join("; ")))),
             share: numbers::percent_near_threshold(first.part, first.whole, first.bar, words.language()),
             fill: numbers::permille(first.part, first.whole),
             point: numbers::permille(threshold_votes(*first), first.whole),
-            is_turnout: determination
-                .steps
-                .iter()
-                .find(is_quorum_step)
-                .is_some_and(|step| step.key.starts_with("quorum-")),
+            is_turnout: steps(determination).next().is_some_and(|step| step.key.starts_with("quorum-")),
             met: compared.iter().all(|comparison| comparison.met),
         })
     }
+}
+
+/// Returns the steps that concern a quorum.
+pub(crate) fn steps(determination: &Determination) -> impl Iterator<Item = &Step> {
+    determination.steps.iter().filter(|step| step.key.contains("quorum-") || step.key.starts_with("attendance-"))
 }

@@ -11,8 +11,6 @@ use saylau_tally::outcome::{Determination, Outcome, RankedRound, Value};
 use saylau_tally::rules::ranked::Method;
 use saylau_tally::text::{Id, Language};
 
-use crate::view::palette;
-
 /// The number of rounds that fit across a sheet or screen.
 const ROUNDS_PER_TABLE: usize = 5;
 
@@ -88,7 +86,7 @@ impl Ranked {
         let order = formatter.order(constituency);
         let longest = order.iter().map(|id| formatter.final_round(id).1).max().unwrap_or(0).max(last.quota);
         let length = longest.saturating_add(longest / 20);
-        let bar = |(place, id): (usize, &&Id)| {
+        let bar = |id: &&Id| {
             let (at, votes) = formatter.final_round(id);
             let (round, firsts) = (&determination.rounds[at], votes_of(first, id));
             let won = round.elected.contains(id);
@@ -101,13 +99,12 @@ impl Ranked {
             let whole = if votes.is_multiple_of(method.one()) { votes / method.one() } else { 2 };
             let values = Values::default().number("round", at as u64 + 1, words).number("votes", whole, words);
             let values = values.text("votes", formatter.votes(votes));
-            let option = constituency.option(id).filter(|_| won);
             Bar {
                 name: names.option(id),
                 id: (*id).clone(),
                 mark: mark.map_or_default(|key| words.say(key, &values)),
                 won,
-                colour: option.map_or(0, |option| palette::colour(&record.election, option, place)),
+                colour: 0,
                 votes: formatter.votes(firsts),
                 share: numbers::percent(firsts, active_votes(first), words.language()),
                 first: numbers::permille(firsts, length),
@@ -116,7 +113,7 @@ impl Ranked {
         };
         Some(Self {
             summary: formatter.summary(first, &order),
-            bars: order.iter().enumerate().map(bar).collect(),
+            bars: order.iter().map(bar).collect(),
             line: numbers::permille(last.quota, length),
             legend: words.say("ranked-legend", &Values::default().text("quota", formatter.votes(last.quota))),
             tables: formatter.table(&order).split(),
@@ -144,7 +141,7 @@ impl Table {
     }
 }
 
-fn active_votes(round: &RankedRound) -> u64 {
+pub(crate) fn active_votes(round: &RankedRound) -> u64 {
     round.votes.values().fold(0, |all, votes| all.saturating_add(*votes))
 }
 

@@ -20,6 +20,7 @@ pub(crate) fn label(record: &Record, state: &State, words: &Words) -> String {
             let values = Values::default().number("signed", *signed, words).number("members", *members, words);
             words.say("state-certified", &values)
         }
+        State::OwnRule | State::Counted if record.provisional => words.plain("state-provisional"),
         State::OwnRule if record.commission.is_none() => words.plain("state-unofficial"),
         State::OwnRule | State::Counted => words.plain("state-counted"),
     }

@@ -18,6 +18,9 @@ const CHECKS = [
   { id: "signatures", run: checkSignatures, needs: ["form"], when: r => !!r.record.commission || [...r.files.keys()].some(n => n.startsWith("signatures/")) },
 ];
 
+/** Returns the names of the files that the folder lacks, if any. */
+const missingFiles = checks => checks.find(({ id, difference }) => id === "folder" && difference?.reason === "file-missing")?.difference.where;
+
 /** Makes one check and says how it went; a file that is missing or odd enough to stop it is a difference like any other. */
 function made(run, result) {
   try {
@@ -40,7 +43,9 @@ function* checkResult({ files, schema, voteSchema, inputs = new Map(), proofs = 
   const kept = check => { checks.push(check); return check; };
   for (const { id, run, needs, when } of result.vote ? VOTE_CHECKS : CHECKS) {
     const unmet = needs.find(n => states[n] !== "held");
-    const check = unmet ? { state: "not-made", why: "needs", needs: unmet } : when && !when(result) ? { state: "not-made", why: `no-${id}` } : made(run, result);
+    let check = unmet ? { state: "not-made", why: "needs", needs: unmet } : when && !when(result) ? { state: "not-made", why: `no-${id}` } : made(run, result);
+    // The check of the folder has already named the missing files.
+    if (check.difference?.reason === "file-missing" && missingFiles(checks)) check = { state: "not-made", why: "file-missing" };
     states[id] = check.state;
     yield kept({ id, ...check });
   }

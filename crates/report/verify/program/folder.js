@@ -1,8 +1,9 @@
 // ---- The folder -----------------------------------------------------------------------------------------------------------------
 
+const OUTCOME_CSV = "outcome.csv";
 const RECORD_FORMAT = "saylau-record-2", VOTE_FORMAT = "saylau-vote-record-1", PROOF_FORMAT = "saylau-proof-2";
-const OUTPUTS = ["findings.csv", "inputs.sha256", "record.json", "rejected.csv", "report.html", "results.csv", "verify.html"];
-const VOTE_OUTPUTS = OUTPUTS.filter(name => name !== "results.csv"), BY_NAME = "votes.csv";
+const OUTPUTS = ["findings.csv", "inputs.sha256", OUTCOME_CSV, "record.json", "rejected.csv", "report.html", "results.csv", "verify.html"];
+const VOTE_OUTPUTS = OUTPUTS.filter(name => name !== "results.csv" && name !== OUTCOME_CSV), BY_NAME = "votes.csv";
 const LIST = "outputs.sha256";
 const MAX = Number.MAX_SAFE_INTEGER;
 
@@ -31,11 +32,14 @@ function isVote(files) {
   return format === VOTE_FORMAT || (![RECORD_FORMAT, FORMAT_1].includes(format) && !files.has("results.csv"));
 }
 
-function checkFolder({ files, vote }) {
+function checkFolder({ files, vote, record }) {
   // The commission signs elections only; a vote by name has one file more than one by totals.
   const there = [...files.keys()].filter(name => vote || !name.startsWith("signatures/"));
-  const outputs = !vote ? OUTPUTS : files.has(BY_NAME) ? [...VOTE_OUTPUTS, BY_NAME] : VOTE_OUTPUTS;
-  for (const name of [...outputs, LIST]) if (!files.has(name)) fail("file-missing", name);
+  // Releases up to 0.6 wrote no outcome.csv.
+  const hasOutcome = files.has(OUTCOME_CSV) || (record !== undefined && !isBefore070(record));
+  const outputs = !vote ? OUTPUTS.filter(name => hasOutcome || name !== OUTCOME_CSV) : files.has(BY_NAME) ? [...VOTE_OUTPUTS, BY_NAME] : VOTE_OUTPUTS;
+  const missing = [...outputs, LIST].filter(name => !files.has(name));
+  if (missing.length) fail("file-missing", missing.join(", "));
   const unknown = there.filter(name => name !== LIST && !outputs.includes(name)).sort(byCodePoints)[0];
   if (unknown !== undefined) fail("file-unknown", unknown);
   const list = readList(files.get(LIST), LIST);
@@ -180,7 +184,7 @@ function checkDigests({ files, record }) {
     const name = member.replace("_", ".");
     if (!files.has(name)) fail("file-missing", name);
     const found = sha256(files.get(name));
-    if (record.digests[member] !== found) fail("digest-in-record", `record.digests.${member}`, record.digests[member], found);
+    if (record.digests[member] !== found) fail("digest-in-record", name, record.digests[member], found);
   }
   const list = readList(files.get("inputs.sha256"), "inputs.sha256");
   const sources = record.sources.filter(source => source.sha256 !== undefined).map(({ path, sha256: digest }) => ({ path, sha256: digest }));

@@ -1,4 +1,4 @@
-// What annulments.js, checksum.js, derived.js, migration.js and ranked.js use of the other files, for the type checker.
+// What the files with type annotations use of the other files, for the type checker.
 
 interface OnBallot { id: string; role: string; at: number; votes: bigint }
 
@@ -27,6 +27,11 @@ declare function outcomeOf<T>(c: RankedCase, decide: () => T): T | { kind: "unre
 declare const RECORD_FORMAT: string;
 declare function shape(schema: object, root: object, value: unknown, path: string): object | undefined;
 declare function utf8(text: string): Uint8Array;
+declare function decode(bytes: Uint8Array): string;
+declare function withLineFeeds(bytes: Uint8Array): Uint8Array;
+declare const OUTCOME_CSV: string;
+declare function cellOf(text: string): string;
+declare const EDITIONS: { name: string; from: string }[];
 declare const ACCOUNTS: string[];
 declare function canonical(value: unknown): string;
 declare function fail(reason: string, where: string, expected?: string, found?: string): never;

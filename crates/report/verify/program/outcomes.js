@@ -18,7 +18,7 @@ function checkEdition({ record }) {
   return { edition: edition.name, from: edition.in_force_from, chosen: onTheDay?.name !== edition.name && { name: onTheDay?.name ?? "—", date: election.date } };
 }
 
-function checkLaw({ record }) {
+function checkLaw({ files, record }) {
   let mine;
   try {
     mine = decideElection(record);
@@ -50,5 +50,6 @@ function checkLaw({ record }) {
     steps += expected.steps.length;
     determinations += 1;
   }));
+  checkOutcomeTable({ files, record });
   return { determinations, steps };
 }

@@ -77,7 +77,10 @@ function numberOf(cell, where, column) {
 function readResults(result) {
   const { files, record } = result;
   const name = "results.csv";
-  const rows = readCsv(files.get(name), name);
+  // A spreadsheet changes the line ends too, which must not hide an edited figure.
+  const bytes = withLineFeeds(files.get(name));
+  result.hasOtherLineEnds = bytes !== files.get(name);
+  const rows = readCsv(bytes, name);
   const { accounts, options, headers } = columnsOf(record);
   if (!sameAs(rows[0], headers)) { const wrong = firstDifference(headers, rows[0], "columns"); fail("columns", `${name}:1, ${wrong.path}`, wrong.expected, wrong.found); }
   checkWidth(rows, name);
@@ -141,6 +144,32 @@ function sumCells(result, place, count, paper) {
   return [...place, `${count.stations}`, ...figures, ...options.cellsOf(paper ?? [], count.votes)];
 }
 
+/** Fails with a difference that names the first figure in which the stations of a contest differ from the record, if there is one. */
+function checkFigures(contest, added, recorded) {
+  const compare = (place, region, ours = noCount(place.options.length), theirs = noCount(place.options.length)) => {
+    const figures = [
+      [{}, ours.stations, theirs.stations],
+      ...place.options.map((option, i) => [{ option }, ours.votes[i], theirs.votes[i]]),
+      ...ACCOUNTS.map(account => [{ account }, ours.accounts[account]?.sum ?? 0, theirs.accounts[account]?.sum ?? 0]),
+    ];
+    const [figure, inStations, inRecord] = figures.find(([, a, b]) => a !== b) ?? [];
+    if (figure) throw Object.assign(new Difference("sum", "results.csv", `${inRecord}`, `${inStations}`), { figure: { contest, place, region, ...figure } });
+  };
+  for (const place of contest.constituencies) {
+    compare(place, undefined, added.constituencies[place.id], recorded.constituencies[place.id]);
+    const [ours, theirs] = [added, recorded].map(sums => sums.regions[place.id] ?? table());
+    for (const region of Object.keys({ ...ours, ...theirs })) compare(place, region, ours[region], theirs[region]);
+  }
+}
+
+/** Returns what a cell in a row of sums counts, or `undefined` if it holds no figure. */
+function figureAt({ tables }, contest, row, column) {
+  const place = contest.constituencies.find(({ id }) => cellOf(id) === row[3]), paper = (place ?? contest.constituencies[0])?.options ?? [];
+  const option = paper[tables.options.votesOf(paper).indexOf(column - PLACE_COLUMNS.length - tables.accounts.length)];
+  const account = tables.accounts[column - PLACE_COLUMNS.length];
+  return option || account ? { contest, place, region: textOf(row[2]) || undefined, option, account } : undefined;
+}
+
 function checkSums(result) {
   readResults(result);
   const { record, contests } = result;
@@ -157,7 +186,10 @@ function checkSums(result) {
     const paths = Object.entries(record.sums[i]?.paths ?? {}).filter(([id]) => isRanked(contest) && sums.constituencies[id]);
     if (paths.length) sums.paths = Object.fromEntries(paths);
     const wrong = firstDifference(sums, record.sums[i], `record.sums[${i}]`);
-    if (wrong) fail("sum", wrong.path, wrong.expected, wrong.found);
+    if (wrong) {
+      checkFigures(contest, sums, record.sums[i]);
+      fail("sum", wrong.path, wrong.expected, wrong.found);
+    }
     checkAnnulments(contest, rows, record.provisional);
     const expected = sumRows(result, contest, sums);
     for (let k = 0; k < Math.max(expected.length, others.length); k++) {
@@ -165,9 +197,12 @@ function checkSums(result) {
       if (!found) fail("row-missing", `results.csv, ${contest.id}`, expected[k].slice(0, 6).join(","), undefined);
       if (!expected[k]) fail("row-unknown", found.where, undefined, found.row.slice(0, 6).join(","));
       const column = expected[k].findIndex((cell, n) => cell !== found.row[n]);
-      if (column >= 0) fail("row-sum", `${found.where}, ${result.tables.headers[column]}`, expected[k][column], found.row[column]);
+      if (column < 0) continue;
+      const figure = figureAt(result, contest, expected[k], column), where = figure ? found.where : `${found.where}, ${result.tables.headers[column]}`;
+      throw Object.assign(new Difference("row-sum", where, expected[k][column], found.row[column]), { figure });
     }
   });
+  if (result.hasOtherLineEnds) fail("line-ends", "results.csv");
   return { stations, contests: record.election.contests.length };
 }
 

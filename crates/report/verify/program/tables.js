@@ -2,6 +2,7 @@
 
 /** A CSV file as the result writes them: UTF-8, commas, line feeds, the header named. Gives the rows as arrays of cells. */
 function readCsv(bytes, name) {
+  if (!bytes) fail("file-missing", name);
   let text;
   try { text = decode(bytes); } catch { fail("not-utf8", name); }
   if (!text.endsWith("\n")) fail("csv-form", `${name}: the last line`, "a line feed at the end", text.slice(-20));
@@ -40,6 +41,14 @@ function readCsv(bytes, name) {
     at++;
   }
   return rows;
+}
+
+/** Returns a file without a byte order mark and with a line feed after every line, or `bytes` itself if it already has that form. */
+function withLineFeeds(bytes) {
+  if (!bytes?.length || (bytes[0] !== 0xef && bytes.at(-1) === 10 && !bytes.includes(13))) return bytes;
+  let text;
+  try { text = decode(bytes); } catch { return bytes; }
+  return utf8(`${text.replace(/^\ufeff/, "").replace(/\r\n?/g, "\n").trimEnd()}\n`);
 }
 
 const FORMULA = /^[=+\-@\t\r']/;

@@ -11,17 +11,23 @@ const WORDS = {
       also: "Онымен бірге қолмен тексерудің қалтасын, учаскенің дәлелін (JSON) және нәтиже жасалған бастапқы файлдарды да әкелуге болады.",
       root: "Өзіңіз сенетін record.json файлының, комиссияның немесе есептің SHA-256 бақылау сомасы (міндетті емес)", check: "Тексеру",
       busy: "Тексеріліп жатыр…", again: "Басқа нәтижені тексеру", checks: "Тексерулер", says: "Нәтижеде не айтылған", saysOnly: "Нәтиже осылай дейді; ол расталмады.", never: "Бұл бет тексермейтін нәрселер",
-      must: "керегі", found: "тұрғаны", where: "орны", none: "record.json да, дәлел де табылмады.", several: "Бірнеше record.json бар. Бір нәтиженің қалтасын әкеліңіз.",
+      must: "керегі", found: "тұрғаны", where: "орны", none: "record.json да, дәлел де табылмады. Нәтиженің қалтасын толық әкеліңіз.", several: "Бірнеше record.json бар. Бір нәтиженің қалтасын әкеліңіз.",
       unread: "Браузер әкелінген файлдарды оқи алмады. Оларды батырма арқылы таңдаңыз.", notRead: "Файл менеджері қалдырған, оқылмаған файлдар: {list}",
       held: "дұрыс", failed: "қате", notMade: "тексерілмеді",
       source: "Бұл saylau бағдарламасынан бөлек жазылған екінші бағдарлама: екеуінің бірдей қатеге ұрыну ықтималы аз. Бетті нәтиженің қалтасынан емес, өзіңіз сенетін жерден алыңыз: қалтадағы бетті нәтижені өзгерткен адам да ауыстыра алады.",
       digest: "record.json файлының SHA-256 бақылау сомасы. Оны жарияланған немесе қол қойылған бақылау сомасымен салыстырыңыз:", roots: "Есептердің бақылау сомалары (түбірлер)", contest: "Дауыс беру",
       copy: "Көшіру", details: "Толығырақ", milliseconds: "Тексеруге {n} мс кетті.",
     },
+    // The same labels as in the report (states.ftl).
+    status: {
+      counting: "{stations} учаскенің ішінен {counted}", "counting-unknown": "{counted} учаске саналды; қалғандарынан дерек жоқ", "other-edition": "Дауыс беру күнгі заң емес, {edition} редакциясы қолданылды",
+      open: "Шешілмеді", provisional: "Алдын ала санау", unofficial: "Ресми емес санау", counted: "Түпкілікті санау, қол қойылмаған", byHand: "Түпкілікті санау; қол қағаз хаттамаға қойылады",
+    },
+    figure: { stations: "учаске саны", recorded: "{n} (record.json файлында)", added: "{n} (results.csv учаскелерінің қосындысы)", written: "{n} (осы жолда)" },
     verdict: {
-      incomplete: "Сіз берген деректердің бәрі тексерілген жоқ", figuresOnly: "Сіз жазған бақылау сомасы тек сандарды растайды",
+      missing: "Кейбір файлдар жоқ. Нәтиженің қалтасын толық әкеліңіз", incomplete: "Сіз берген деректердің бәрі тексерілген жоқ", figuresOnly: "Сіз жазған бақылау сомасы тек сандарды растайды",
       otherVersion: "Бұл бет record.json файлының осындай құрылымын білмейді. Нәтижені saylau бағдарламасының басқа нұсқасы жасаған болса, оны сол нұсқаның verify.html бетімен тексеріңіз.",
-      held: "Айырма табылмады", failed: "Нәтиже расталмады", provisional: "Нәтиже алдын ала: учаскелер жетіспеуі немесе сұрақ ашық қалуы мүмкін.", certified: "Бекітілген: сіз сенетін комиссияның {all} мүшесінің {n} мүшесі қол қойды.", replaces: "{sha256} нәтижесін алмастырады.", counted: "Түпкілікті есеп, қол қойылмаған.", claimed: "Түпкілікті есеп. Нәтиженің өз сөзінше, {all} мүшенің {n} мүшесі қол қойды, ал оған кілтті кез келген адам жаза алады: комиссия жариялаған бақылау сомасын жоғарыға жазыңыз.", whatIf: "Бұл — сайлау күнгі заң емес, «{name}» редакциясы бойынша шартты есеп; ол бекітілмеген.", ownRule: "Қазақстан заңы бойынша емес, ұйымдастырушылардың өз ережесі бойынша шешілді: {contests}.", final: "Нәтиже алдын ала емес.", open: "Нәтиже алдын ала жасалған.",
+      held: "Айырма табылмады", failed: "Нәтиже расталмады", certified: "Бекітілді: сіз сенетін комиссияның {all} мүшесінің {n} мүшесі қол қойды.", replaces: "{sha256} нәтижесін алмастырады.", claimed: "Түпкілікті санау. Нәтиженің өз сөзінше, {all} мүшенің {n} мүшесі қол қойды, ал оған кілтті кез келген адам жаза алады: комиссия жариялаған бақылау сомасын жоғарыға жазыңыз.", ownRule: "Қазақстан заңы бойынша емес, ұйымдастырушылардың өз ережесі бойынша шешілді: {contests}.", final: "Нәтиже алдын ала емес.", open: "Нәтиже алдын ала жасалған.",
       counts: "{held} тексеру өтті, {failed} тексеру өтпеді, {open} тексеру жүргізілмеді.", proof: "Дәлел дұрыс", proofFailed: "Дәлел дұрыс емес", proofUntrusted: "Дәлел өз ішінде дұрыс, бірақ неге сенетініңіз көрсетілмеді",
     },
     checks: {
@@ -62,7 +68,7 @@ const WORDS = {
       record: "Сіз жазған бақылау сомасы — record.json файлынікі.", audit: "Сіз жазған бақылау сомасы — audit.json файлынікі.", commission: "Сіз жазған бақылау сомасы — қол қойған комиссиянікі.",
       count: "Сіз жазған бақылау сомасы — бір есептікі. Ол аттарды, ережелерді және қорытындыны қамтымайды: оларды тексеру үшін record.json файлының немесе комиссияның бақылау сомасын жазыңыз.",
     },
-    why: { withheld: "Нәтиже бастапқы файлдардың бақылау сомаларын жарияламайды. Оларды “saylau verify RESULT --inputs INPUTS” тексереді.", "no-result": "Бұл файлдарды тексеру үшін нәтиженің қалтасын да әкеліңіз.", needs: "Алдымен мына тексеру өтуі керек: {check}.", "no-corrections": "Түзету жоқ.", "no-votes": "Дауыстар жиынтық санмен берілген: аты-жөндер тізімі жоқ.", "no-tree": "Нәтижеде есептердің бақылау сомалары жоқ.", "no-secrecy": "Бұл сайлауда шек жоқ, сондықтан мұндай жолдар іздестірілмеген.", "no-signatures": "Комиссия да, қолтаңба да жоқ." },
+    why: { "file-missing": "Бұл тексеруге қажет файл жоқ.", withheld: "Нәтиже бастапқы файлдардың бақылау сомаларын жарияламайды. Оларды “saylau verify RESULT --inputs INPUTS” тексереді.", "no-result": "Бұл файлдарды тексеру үшін нәтиженің қалтасын да әкеліңіз.", needs: "Алдымен мына тексеру өтуі керек: {check}.", "no-corrections": "Түзету жоқ.", "no-votes": "Дауыстар жиынтық санмен берілген: аты-жөндер тізімі жоқ.", "no-tree": "Нәтижеде есептердің бақылау сомалары жоқ.", "no-secrecy": "Бұл сайлауда шек жоқ, сондықтан мұндай жолдар іздестірілмеген.", "no-signatures": "Комиссия да, қолтаңба да жоқ." },
     notes: {
       chosen: "Сайлау күні ({date}) күште болған редакция — «{name}», ал нәтиже басқа редакциямен шығарылған.",
       otherWording: "Дауыс беру күні Конституцияның басқа редакциясы күшінде болған.",
@@ -84,6 +90,7 @@ const WORDS = {
     motions: { sitting: "отырыс", resolution: "қаулы", law: "заң", "majilis-approval": "заң жобасын Мәжілістің мақұлдауы", "senate-approval": "заң жобасын Сенаттың мақұлдауы", "senate-rejection": "заң жобасын Сенаттың тұтастай қабылдамауы", "majilis-second-approval": "заң жобасын Мәжілістің қайтадан мақұлдауы", "senate-second-approval": "қайта талқылауда заң жобасын Сенаттың мақұлдауы", "senate-second-rejection": "қайта талқылауда заң жобасын Сенаттың қабылдамауы", "senate-amendments": "заң жобасына Сенаттың өзгерістері мен толықтырулары", "majilis-agreement": "өзгерістер мен толықтыруларға Мәжілістің келісуі", "majilis-objection": "өзгерістер мен толықтыруларға Мәжілістің қарсы болуы", "constitutional-law": "конституциялық заң", "constitution-amendment": "Конституцияға өзгерістер мен толықтырулар енгізу", "referendum-initiative": "республикалық референдум тағайындау туралы бастама", "referendum-refusal-override": "Президент референдумнан бас тартқанда заң қабылдау", "objections-override": "заңға Президенттің қарсылықтарын еңсеру", delegation: "Президентке заң шығару өкілеттігін беру", budget: "республикалық бюджетті бекіту", "prime-minister-consent": "Премьер-Министрді тағайындауға келісім беру", "national-bank-consent": "Ұлттық Банк Төрағасын тағайындауға келісім беру", "program-approval": "Үкімет бағдарламасын мақұлдау", "program-rejection": "Үкімет бағдарламасын қабылдамау", "program-second-rejection": "Үкімет бағдарламасын қайтадан қабылдамау", "no-confidence": "Үкіметке сенімсіздік білдіру", "confidence-on-draft": "заң жобасына байланысты сенімсіздік мәселесі", "war-and-peace": "соғыс және бітім мәселесін шешу", "armed-forces": "халықаралық міндеттемелерді орындау үшін Қарулы Күштерді пайдалану", "treaty-ratification": "халықаралық шартты бекіту немесе оның күшін жою", "president-release": "Президентті науқасына байланысты қызметінен мерзімінен бұрын босату", "treason-accusation": "Президентті мемлекетке опасыздық жасағаны үшін айыптау", "investigation-results": "тергеу нәтижелері", "president-discharge": "Президентті қызметінен кетіру", "minister-discharge": "Үкімет мүшесін қызметінен босату туралы өтініш", "minister-discharge-again": "Үкімет мүшесін қызметінен босату туралы қайталанған өтініш", "supreme-court-election": "Жоғарғы Сот судьяларын сайлау немесе босату", "senate-consent": "Бас Прокурорды немесе Ұлттық қауіпсіздік комитетінің Төрағасын тағайындауға келісім беру", "inviolability-consent": "Бас Прокурорды немесе Жоғарғы Сот судьясын тұтқынға алуға немесе қылмыстық жауаптылыққа тартуға келісім беру", "maslikhat-termination": "мәслихаттың өкілеттігін мерзімінен бұрын тоқтату", "election-commission": "Орталық сайлау комиссиясының мүшелерін сайлау немесе босату", "accounts-committee": "Есеп комитетінің мүшелерін тағайындау", "mandate-termination": "депутаттың өкілеттігін тоқтату", "deputy-penalty": "депутатқа қолданылатын жаза", "standing-committee": "тұрақты комитет құру", "immunity-consent": "депутатты тұтқынға алуға немесе қылмыстық жауаптылыққа тартуға келісім беру", "chairperson-election": "Палата Төрағасын сайлау", "chairperson-recall": "Палата Төрағасын кері шақырып алу", "extraordinary-session": "кезектен тыс бірлескен сессия шақыру", "council-appeal": "депутаттардың Конституциялық Кеңеске өтініші", "council-decision": "Конституциялық Кеңестің шешімі", "council-objections-override": "Президенттің қарсылықтарын Конституциялық Кеңестің еңсеруі", "akim-no-confidence": "әкімге сенімсіздік білдіру", "president-term-reduction": "Президенттің өкілеттік мерзімін қысқарту" },
     audit: { confirmed: "Нәтиже расталды.", "draw-on": "Әлі расталған жоқ: тағы учаскелер керек.", "count-all": "Барлық учаске қайта саналуы керек." },
     reasons: {
+      "line-ends": "жол соңдары өзгерген: файл басқа бағдарламада сақталған болуы мүмкін", "outcome-table": "outcome.csv жолы record.json файлына сәйкес емес",
       "audit-result": "тексеру басқа нәтиже туралы", "audit-unconfirmed": "іріктеу растай алмайтын қорытынды", "audit-bound": "учаскенің бюллетень санын шектейтін жол жоқ", "audit-terms": "тексерудің шарттары дұрыс емес", "audit-counts": "counts.csv ішінде жеребе таңдаған учаскелер емес", audit: "тексеру нәтижеден, жеребе цифрларынан және қайта санаудан шықпайды",
       "file-missing": "файл жоқ", "file-unknown": "нәтижеге жатпайтын файл", "list-form": "тізімнің түрі дұрыс емес", "list-names": "тізімде басқа файлдар", digest: "бақылау сомасы сәйкес емес",
       "not-utf8": "UTF-8 мәтіні емес", "not-json": "JSON емес", "not-canonical": "канондық түрде емес", format: "record.json файлының басқа түрі", shape: "құрылымы сипаттамаға сай емес", "name-twice": "бір атау екі рет тұр",
@@ -123,17 +130,23 @@ const WORDS = {
       also: "Вместе с ней можно перетащить папку проверки вручную, доказательство участка (JSON) и исходные файлы, из которых сделан результат.",
       root: "Контрольная сумма SHA-256, которой вы доверяете: файла record.json, комиссии или подсчёта (необязательно)", check: "Проверить",
       busy: "Идёт проверка…", again: "Проверить другой результат", checks: "Проверки", says: "Что говорит результат", saysOnly: "Так говорит результат; он не подтверждён.", never: "Чего эта страница не проверяет",
-      must: "должно быть", found: "есть", where: "место", none: "Нет ни record.json, ни доказательства.", several: "Файлов record.json несколько. Перетащите папку одного результата.",
+      must: "должно быть", found: "есть", where: "место", none: "Нет ни record.json, ни доказательства. Перетащите папку результата целиком.", several: "Файлов record.json несколько. Перетащите папку одного результата.",
       unread: "Браузер не смог прочитать эти файлы. Выберите их кнопкой.", notRead: "Оставлено файловым менеджером и не прочитано: {list}",
       held: "верно", failed: "неверно", notMade: "не проверено",
       source: "Это вторая программа, написанная отдельно от saylau: одинаковая ошибка в обеих маловероятна. Берите страницу не из папки результата, а там, где вы ей доверяете: кто изменил результат, мог подменить и страницу в его папке.",
       digest: "SHA-256 файла record.json. Сверьте его с опубликованным или подписанным:", roots: "Контрольные суммы подсчётов (корни)", contest: "Голосование",
       copy: "Скопировать", details: "Подробнее", milliseconds: "Проверка заняла {n} мс.",
     },
+    // The same labels as in the report (states.ftl).
+    status: {
+      counting: "{counted} из {stations} {stations|участка|участков|участков}", "counting-unknown": "{counted|Подсчитан|Подсчитано|Подсчитано} {counted} {counted|участок|участка|участков}; по остальным данных нет", "other-edition": "Применена редакция {edition}, а не закон на день голосования",
+      open: "Не решено", provisional: "Предварительный подсчёт", unofficial: "Неофициальный подсчёт", counted: "Окончательный подсчёт, не подписан", byHand: "Окончательный подсчёт; подписи ставятся на бумажном протоколе",
+    },
+    figure: { stations: "число участков", recorded: "{n} (в record.json)", added: "{n} (сумма участков в results.csv)", written: "{n} (в этой строке)" },
     verdict: {
-      incomplete: "Проверено не всё, что вы передали", figuresOnly: "Ваша контрольная сумма подтверждает только числа",
+      missing: "Не хватает файлов. Перетащите папку результата целиком", incomplete: "Проверено не всё, что вы передали", figuresOnly: "Ваша контрольная сумма подтверждает только числа",
       otherVersion: "Эта страница не знает record.json с таким строением. Если результат составила другая версия saylau, проверьте его страницей verify.html той версии.",
-      held: "Различий не найдено", failed: "Результат не подтверждён", provisional: "Результат предварительный: может недоставать участков, или открыт вопрос.", certified: "Утверждено: {n|подписал|подписали|подписали} {n} из {all} {all|члена|членов|членов} комиссии, которой вы доверяете.", replaces: "Заменяет результат {sha256}.", counted: "Окончательный подсчёт, не подписан.", claimed: "Окончательный подсчёт. По словам самого результата, {n|подписал|подписали|подписали} {n} из {all} {all|члена|членов|членов} комиссии, но ключи в него может вписать кто угодно: укажите выше контрольную сумму, которую опубликовала комиссия.", whatIf: "Это условный расчёт по редакции «{name}», а не по закону дня выборов; он не утверждён.", ownRule: "Решено по собственному правилу организаторов, а не по закону Казахстана: {contests}.", final: "Результат не предварительный.", open: "Результат предварительный.",
+      held: "Различий не найдено", failed: "Результат не подтверждён", certified: "Утверждено: {n|подписал|подписали|подписали} {n} из {all} {all|члена|членов|членов} комиссии, которой вы доверяете.", replaces: "Заменяет результат {sha256}.", claimed: "Окончательный подсчёт. По словам самого результата, {n|подписал|подписали|подписали} {n} из {all} {all|члена|членов|членов} комиссии, но ключи в него может вписать кто угодно: укажите выше контрольную сумму, которую опубликовала комиссия.", ownRule: "Решено по собственному правилу организаторов, а не по закону Казахстана: {contests}.", final: "Результат не предварительный.", open: "Результат предварительный.",
       counts: "{held|Пройдена|Пройдены|Пройдено} {held} {held|проверка|проверки|проверок}, {failed} не {failed|пройдена|пройдены|пройдено}, {open} не {open|проводилась|проводились|проводилось}.", proof: "Доказательство верно", proofFailed: "Доказательство неверно", proofUntrusted: "Доказательство верно само по себе, но не указано, чему вы доверяете",
     },
     checks: {
@@ -174,7 +187,7 @@ const WORDS = {
       record: "Вы указали контрольную сумму файла record.json.", audit: "Вы указали контрольную сумму файла audit.json.", commission: "Вы указали контрольную сумму комиссии, которая поставила подписи.",
       count: "Вы указали контрольную сумму одного подсчёта. Она не охватывает имена, правила и итог: чтобы проверить их, укажите контрольную сумму файла record.json или комиссии.",
     },
-    why: { withheld: "Результат не раскрывает контрольные суммы исходных файлов. Их проверяет «saylau verify RESULT --inputs INPUTS».", "no-result": "Чтобы проверить эти файлы, перетащите вместе с ними папку результата.", needs: "Сначала должна пройти проверка: {check}.", "no-corrections": "Исправлений нет.", "no-votes": "Голоса даны итогами: списка по именам нет.", "no-tree": "В результате нет контрольных сумм подсчётов.", "no-secrecy": "На этих выборах границы нет, поэтому таких строк никто не искал.", "no-signatures": "Нет ни комиссии, ни подписей." },
+    why: { "file-missing": "Нет файла, который нужен для этой проверки.", withheld: "Результат не раскрывает контрольные суммы исходных файлов. Их проверяет «saylau verify RESULT --inputs INPUTS».", "no-result": "Чтобы проверить эти файлы, перетащите вместе с ними папку результата.", needs: "Сначала должна пройти проверка: {check}.", "no-corrections": "Исправлений нет.", "no-votes": "Голоса даны итогами: списка по именам нет.", "no-tree": "В результате нет контрольных сумм подсчётов.", "no-secrecy": "На этих выборах границы нет, поэтому таких строк никто не искал.", "no-signatures": "Нет ни комиссии, ни подписей." },
     notes: {
       chosen: "В день выборов ({date}) действовала редакция «{name}», а результат выведен по другой.",
       otherWording: "В день голосования действовала другая редакция Конституции.",
@@ -196,6 +209,7 @@ const WORDS = {
     motions: { sitting: "заседание", resolution: "постановление", law: "закон", "majilis-approval": "одобрение законопроекта Мажилисом", "senate-approval": "одобрение законопроекта Сенатом", "senate-rejection": "отклонение законопроекта в целом Сенатом", "majilis-second-approval": "повторное одобрение законопроекта Мажилисом", "senate-second-approval": "одобрение законопроекта Сенатом при повторном обсуждении", "senate-second-rejection": "отклонение законопроекта Сенатом при повторном обсуждении", "senate-amendments": "изменения и дополнения Сената в законопроект", "majilis-agreement": "согласие Мажилиса с изменениями и дополнениями", "majilis-objection": "возражение Мажилиса против изменений и дополнений", "constitutional-law": "конституционный закон", "constitution-amendment": "изменения и дополнения в Конституцию", "referendum-initiative": "инициатива о назначении республиканского референдума", "referendum-refusal-override": "закон вопреки отказу Президента от референдума", "objections-override": "преодоление возражений Президента по закону", delegation: "делегирование Президенту законодательных полномочий", budget: "утверждение республиканского бюджета", "prime-minister-consent": "согласие на назначение Премьер-Министра", "national-bank-consent": "согласие на назначение Председателя Национального Банка", "program-approval": "одобрение программы Правительства", "program-rejection": "отклонение программы Правительства", "program-second-rejection": "повторное отклонение программы Правительства", "no-confidence": "вотум недоверия Правительству", "confidence-on-draft": "вопрос о недоверии в связи с законопроектом", "war-and-peace": "решение вопроса войны и мира", "armed-forces": "использование Вооружённых Сил для выполнения международных обязательств", "treaty-ratification": "ратификация или денонсация международного договора", "president-release": "досрочное освобождение Президента по болезни", "treason-accusation": "обвинение Президента в государственной измене", "investigation-results": "результаты расследования", "president-discharge": "отрешение Президента от должности", "minister-discharge": "обращение об освобождении члена Правительства", "minister-discharge-again": "повторное обращение об освобождении члена Правительства", "supreme-court-election": "избрание или освобождение судей Верховного Суда", "senate-consent": "согласие на назначение Генерального Прокурора или Председателя Комитета национальной безопасности", "inviolability-consent": "согласие на арест Генерального Прокурора или судьи Верховного Суда или привлечение их к ответственности", "maslikhat-termination": "досрочное прекращение полномочий маслихата", "election-commission": "избрание или освобождение членов Центральной избирательной комиссии", "accounts-committee": "назначение членов Счётного комитета", "mandate-termination": "прекращение полномочий депутата", "deputy-penalty": "взыскание к депутату", "standing-committee": "образование постоянного комитета", "immunity-consent": "согласие на арест депутата или привлечение его к ответственности", "chairperson-election": "избрание Председателя Палаты", "chairperson-recall": "отзыв Председателя Палаты", "extraordinary-session": "созыв внеочередной совместной сессии", "council-appeal": "обращение депутатов в Конституционный Совет", "council-decision": "решение Конституционного Совета", "council-objections-override": "преодоление Конституционным Советом возражений Президента", "akim-no-confidence": "недоверие акиму", "president-term-reduction": "сокращение срока полномочий Президента" },
     audit: { confirmed: "Исход подтверждён.", "draw-on": "Пока не подтверждено: нужны ещё участки.", "count-all": "Надо пересчитать все участки." },
     reasons: {
+      "line-ends": "изменены концы строк: возможно, файл сохранён в другой программе", "outcome-table": "строка outcome.csv не соответствует record.json",
       "audit-result": "проверка другого результата", "audit-unconfirmed": "исход, который выборка подтвердить не может", "audit-bound": "нет строки, которая ограничивает число бюллетеней участка", "audit-terms": "условия проверки неверны", "audit-counts": "в counts.csv не те участки, которые выбрал жребий", audit: "проверка не следует из результата, цифр жребия и пересчёта",
       "file-missing": "файла нет", "file-unknown": "файл не относится к результату", "list-form": "неверная форма списка", "list-names": "в списке другие файлы", digest: "контрольная сумма не совпадает",
       "not-utf8": "не текст UTF-8", "not-json": "не JSON", "not-canonical": "не каноническая форма", format: "record.json другого вида", shape: "строение не такое, как описано", "name-twice": "одно имя стоит дважды",
@@ -235,17 +249,23 @@ const WORDS = {
       also: "You may drop with it the folder of its audit, the proof of a station (JSON) and the inputs that the result was made from.",
       root: "A SHA-256 checksum that you trust: of record.json, the commission or a count (optional)", check: "Check",
       busy: "Checking…", again: "Check another result", checks: "Checks", says: "What the result says", saysOnly: "This is what the result says; it is not verified.", never: "What this page does not check",
-      must: "expected", found: "found", where: "where", none: "There is neither a record.json nor a proof.", several: "There is more than one record.json. Drop the folder of one result.",
+      must: "expected", found: "found", where: "where", none: "There is neither a record.json nor a proof. Drop the whole folder of the result.", several: "There is more than one record.json. Drop the folder of one result.",
       unread: "The browser could not read these files. Choose them with the button.", notRead: "Left behind by a file manager, and not read: {list}",
       held: "passed", failed: "failed", notMade: "not checked",
       source: "This is a second program, written apart from saylau, so that the same mistake in both is unlikely. Take the page from somewhere you trust and not from the folder of the result: whoever changed a result can also have changed the page that lies in its folder.",
       digest: "SHA-256 of record.json. Compare it with the one that was published or signed:", roots: "Checksums of the counts (roots)", contest: "Vote",
       copy: "Copy", details: "Details", milliseconds: "The check took {n} ms.",
     },
+    // The same labels as in the report (states.ftl).
+    status: {
+      counting: "{counted} of {stations} {stations|station|stations}", "counting-unknown": "{counted} {counted|station|stations} counted; others are missing", "other-edition": "Decided by the law of {edition}, not by the law of the day of voting",
+      open: "Not decided", provisional: "Provisional count", unofficial: "Unofficial count", counted: "Final count, not signed", byHand: "Final count; signatures go on the printed protocol",
+    },
+    figure: { stations: "number of stations", recorded: "{n} (in record.json)", added: "{n} (the sum of the stations in results.csv)", written: "{n} (in this line)" },
     verdict: {
-      incomplete: "Not everything that you gave was checked", figuresOnly: "Your checksum confirms only the figures",
+      missing: "Files are missing. Drop the whole folder of the result", incomplete: "Not everything that you gave was checked", figuresOnly: "Your checksum confirms only the figures",
       otherVersion: "This page knows no record.json of this shape. If another version of saylau wrote the result, check it with the verify.html of that version.",
-      held: "The result checks out", failed: "The result is not verified", provisional: "The result is provisional: stations may be missing, or a question is open.", certified: "Certified: signed by {n} of the {all} {all|member|members} of the commission that you trust.", replaces: "It replaces the result {sha256}.", counted: "Final count, not signed.", claimed: "Final count. The result lists signatures from {n} of {all} {all|member|members}, but anybody can write keys into a result: give the checksum above that the commission published.", whatIf: "It is a what-if under the version “{name}” of the law, not that of the day of voting, and nobody certified it.", ownRule: "Decided by the organizers’ own rule, not by the law of Kazakhstan: {contests}.", final: "The result is not provisional.", open: "The result is provisional.",
+      held: "The result checks out", failed: "The result is not verified", certified: "Certified: signed by {n} of the {all} {all|member|members} of the commission that you trust.", replaces: "It replaces the result {sha256}.", claimed: "Final count. The result lists signatures from {n} of {all} {all|member|members}, but anybody can write keys into a result: give the checksum above that the commission published.", ownRule: "Decided by the organizers’ own rule, not by the law of Kazakhstan: {contests}.", final: "The result is not provisional.", open: "The result is provisional.",
       counts: "{held} {held|check|checks} passed, {failed} failed, {open} {open|was|were} not made.", proof: "The proof holds", proofFailed: "The proof does not hold", proofUntrusted: "The proof holds in itself, but nothing says which checksum you trust",
     },
     checks: {
@@ -286,7 +306,7 @@ const WORDS = {
       record: "You entered the checksum of record.json.", audit: "You entered the checksum of audit.json.", commission: "You entered the checksum of the commission that signed.",
       count: "You entered the checksum of one count. It does not cover names, rules or the outcome: to check those, enter the checksum of record.json or of the commission.",
     },
-    why: { withheld: "The result withholds the checksums of inputs. “saylau verify RESULT --inputs INPUTS” checks them.", "no-result": "To check these files, drop the folder of the result with them.", needs: "Another check must pass first: {check}.", "no-corrections": "There are no corrections.", "no-votes": "The votes are given by totals: there is no list by name.", "no-tree": "The result holds no checksums of its counts.", "no-secrecy": "This election sets no limit, so nobody looked for such rows.", "no-signatures": "There is neither a commission nor a signature." },
+    why: { "file-missing": "A file that this check needs is missing.", withheld: "The result withholds the checksums of inputs. “saylau verify RESULT --inputs INPUTS” checks them.", "no-result": "To check these files, drop the folder of the result with them.", needs: "Another check must pass first: {check}.", "no-corrections": "There are no corrections.", "no-votes": "The votes are given by totals: there is no list by name.", "no-tree": "The result holds no checksums of its counts.", "no-secrecy": "This election sets no limit, so nobody looked for such rows.", "no-signatures": "There is neither a commission nor a signature." },
     notes: {
       chosen: "On the day of the election ({date}) the version “{name}” of the law was in force, and the result was decided by another one.",
       otherWording: "On the day of the vote another wording of the Constitution was in force.",
@@ -308,6 +328,7 @@ const WORDS = {
     motions: { sitting: "sitting", resolution: "resolution", law: "ordinary law", "majilis-approval": "approval of a draft by the Majilis", "senate-approval": "approval of a draft by the Senate", "senate-rejection": "rejection of a draft as a whole by the Senate", "majilis-second-approval": "second approval of a draft by the Majilis", "senate-second-approval": "approval of a draft by the Senate at the second discussion", "senate-second-rejection": "rejection of a draft by the Senate at the second discussion", "senate-amendments": "amendments of the Senate to a draft", "majilis-agreement": "agreement of the Majilis to the amendments", "majilis-objection": "objection of the Majilis to the amendments", "constitutional-law": "constitutional law", "constitution-amendment": "amendment of the Constitution", "referendum-initiative": "initiative of a republican referendum", "referendum-refusal-override": "law over the President's refusal of a referendum", "objections-override": "overruling the President's objections to a law", delegation: "delegation of legislative powers to the President", budget: "approval of the republican budget", "prime-minister-consent": "consent to the appointment of the Prime Minister", "national-bank-consent": "consent to the appointment of the Chairperson of the National Bank", "program-approval": "approval of the Government's program", "program-rejection": "rejection of the Government's program", "program-second-rejection": "second rejection of the Government's program", "no-confidence": "no confidence in the Government", "confidence-on-draft": "no confidence raised over a draft", "war-and-peace": "decision on war and peace", "armed-forces": "use of the Armed Forces for international obligations", "treaty-ratification": "ratification or denunciation of an international treaty", "president-release": "release of the President for illness", "treason-accusation": "accusation of the President of high treason", "investigation-results": "results of the investigation", "president-discharge": "discharge of the President", "minister-discharge": "appeal to discharge a member of the Government", "minister-discharge-again": "second appeal to discharge a member of the Government", "supreme-court-election": "election or release of judges of the Supreme Court", "senate-consent": "consent to the appointment of the Procurator General or the Chairperson of the Committee of National Security", "inviolability-consent": "consent to the arrest or prosecution of the Procurator General or a judge of the Supreme Court", "maslikhat-termination": "early end of a maslikhat's powers", "election-commission": "election or release of members of the Central Election Commission", "accounts-committee": "appointment of members of the Accounts Committee", "mandate-termination": "end of a deputy's powers", "deputy-penalty": "penalty for a deputy", "standing-committee": "formation of a standing committee", "immunity-consent": "consent to the arrest or prosecution of a deputy", "chairperson-election": "election of the Chairperson of the Chamber", "chairperson-recall": "recall of the Chairperson of the Chamber", "extraordinary-session": "call of an extraordinary joint session", "council-appeal": "appeal of deputies to the Constitutional Council", "council-decision": "resolution of the Constitutional Council", "council-objections-override": "overruling the President's objections by the Constitutional Council", "akim-no-confidence": "no confidence in the akim", "president-term-reduction": "reduction of the President's term" },
     audit: { confirmed: "The outcome is confirmed.", "draw-on": "Not confirmed yet: more stations are needed.", "count-all": "Every station is to be counted again." },
     reasons: {
+      "line-ends": "the line ends were changed, perhaps by saving the file in another program", "outcome-table": "a line of outcome.csv does not match record.json",
       "audit-result": "the audit is of another result", "audit-unconfirmed": "an outcome that no sample can confirm", "audit-bound": "there is no line that bounds the ballots of a station", "audit-terms": "the terms of the audit are none", "audit-counts": "counts.csv has other stations than were drawn", audit: "the audit does not follow from the result, the seed and the counts",
       "file-missing": "the file is missing", "file-unknown": "a file that is no part of a result", "list-form": "the list has the wrong form", "list-names": "the list names other files", digest: "the checksum differs",
       "not-utf8": "not UTF-8 text", "not-json": "not JSON", "not-canonical": "not in canonical form", format: "another kind of record.json", shape: "the shape is not the one specified", "name-twice": "one name stands twice",
@@ -371,7 +392,12 @@ function tell(check, language, record) {
   if (check.state === "held" && check.id.endsWith("signatures")) lines.push(...tellSignatures(check.facts, words, language));
   if (check.state === "held" && check.id === "proof") lines.push(...tellProof(check.facts, words, language, record));
   const { difference } = check;
-  let { expected, found } = difference ?? {};
+  let { where, expected, found } = difference ?? {};
+  if (difference?.figure && record) {
+    const sources = difference.reason === "sum" ? ["recorded", "added"] : ["added", "written"];
+    where = `${tellFigure(difference.figure, record, language)} (${where})`;
+    [expected, found] = [expected, found].map((figure, i) => fill(words.figure[sources[i]], { n: grouped(figure, language) || "–" }));
+  }
   if (difference?.outcomes && record) {
     // An outcome is said in words; where those are the same, as it stands.
     const { contest, constituency, expected: due, found: stands } = difference.outcomes;
@@ -382,8 +408,18 @@ function tell(check, language, record) {
   if (difference?.votes) [expected, found] = difference.votes.map(outcome => words.votes[outcome]);
   return {
     title: check.name ? `${title} (${check.name})` : title, state: words.page[check.state === "not-made" ? "notMade" : check.state], lines,
-    difference: difference && { reason: words.reasons[difference.reason] ?? difference.reason, where: difference.where, expected, found },
+    difference: difference && { reason: words.reasons[difference.reason] ?? difference.reason, where, expected, found },
   };
+}
+
+/** The title of a contest. The only contest of an election may have none of its own. */
+const contestTitle = (contest, { contests, title }, language) => named_(contests.length === 1 && contest.title.en === contest.id ? title : contest.title, language) || contest.id;
+
+/** Names a figure of results.csv by its contest, its place, and its candidate or line of the protocol. */
+function tellFigure({ contest, place, region, option, account }, { election }, language) {
+  const words = WORDS[language], name = named => named && (named_(named.name, language) || named.id);
+  const places = [place?.id === "nation" ? undefined : name(place), name(election.regions.find(({ id }) => id === region)) ?? region];
+  return `${[contestTitle(contest, election, language), ...places].filter(Boolean).join(", ")}: ${name(option) ?? words.accounts[account] ?? words.figure.stations}`;
 }
 
 function tellSignatures(facts, words, language) {
@@ -424,24 +460,15 @@ function tellSubject(record, language) {
 /** What a record says was decided, constituency by constituency; a vote has one outcome. */
 function tellOutcomes(record, language) {
   if (record.format === VOTE_FORMAT) return [{ title: motionName(record.motion, language), outcomes: [{ place: "", text: WORDS[language].votes[record.decision.outcome] }] }];
-  const { contests, title } = record.election;
-  return contests.map((contest, i) => ({
-    title: named_(contests.length === 1 && contest.title.en === contest.id ? title : contest.title, language) || contest.id,
-    outcomes: record.results[i].determinations.map(({ constituency, outcome }) => {
+  return record.election.contests.map((contest, i) => {
+    const progress = progressOf(record, i);
+    const outcomes = record.results[i].determinations.map(({ constituency, outcome }) => {
       const place = contest.constituencies.find(c => c.id === constituency);
-      const text = isCounting(record, i) ? WORDS[language].outcomes.counting : tellOutcome(outcome, place, language);
+      const text = progress?.isIncomplete(constituency) ? WORDS[language].outcomes.counting : tellOutcome(outcome, place, language);
       return { place: constituency === "nation" ? "" : named_(place.name, language) || constituency, text };
-    }),
-  }));
-}
-
-/** Whether stations of a contest are known to be missing: then nobody is elected yet. */
-function isCounting(record, i) {
-  const { contest, constituencies } = record.sums[i];
-  const counted = Object.values(constituencies).reduce((sum, count) => sum + count.stations, 0);
-  const expected = record.expected?.find(one => one.contest === contest);
-  const all = record.election.contests[i].constituencies.length;
-  return record.provisional && Boolean(expected?.missing || expected?.regions || expected?.stations > counted || counted === 0 || Object.keys(constituencies).length < all);
+    });
+    return { title: contestTitle(contest, record.election, language), outcomes };
+  });
 }
 
 /** One outcome in words, by the names of the ballot paper. */
@@ -457,17 +484,18 @@ function tellOutcome(outcome, place, language) {
 
 /** What a result is, in a sentence or two. Nobody certifies a vote, and a result that no known commission signed is a count. */
 function standing(record, signatures, language) {
-  const words = WORDS[language].verdict, { format, provisional, election, edition } = record;
+  const words = WORDS[language].verdict, { format, provisional, election } = record;
   if (format === VOTE_FORMAT) return [provisional ? words.open : words.final];
-  const own = election.contests.filter(c => c.kind === "custom" || c.kind?.custom), onTheDay = EDITIONS.filter(e => e.from <= election.date).pop();
-  const lines = own.length ? [fill(words.ownRule, { contests: own.map(c => named_(c.title, language) || c.id).join("; ") })] : [];
-  if (own.length < election.contests.length && onTheDay?.name !== edition.name) lines.push(fill(words.whatIf, { name: edition.name }));
-  else if (provisional) lines.push(words.provisional);
-  else if (!signatures?.signed.length) lines.push(words.counted);
-  else {
+  const { name, edition, counted, stations } = statusOf(record), lines = [];
+  if (name === "counted" && signatures?.signed.length) {
     const { known, enough, signed, commission } = signatures;
     lines.push(fill(words[known && enough ? "certified" : "claimed"], { n: signed.length, all: commission.members.length }));
+  } else {
+    const isByHand = name === "counted" && record.commission?.members.every(member => member.key === undefined);
+    lines.push(`${fill(WORDS[language].status[isByHand ? "byHand" : name], { edition, counted: grouped(counted, language), stations: grouped(stations, language) })}.`);
   }
+  const own = election.contests.filter(c => c.kind.custom);
+  if (own.length) lines.push(fill(words.ownRule, { contests: own.map(c => contestTitle(c, election, language)).join("; ") }));
   if (record.replaces !== undefined) lines.push(fill(words.replaces, { sha256: record.replaces }));
   return lines;
 }
@@ -486,7 +514,7 @@ function verdictOf(checks, record, language) {
   const counts = isResult ? [fill(words.counts, { held: count("held"), failed: count("failed"), open: count("not-made") })] : [];
   if (count("failed") > 0) {
     const strange = isResult && checks.some(c => c.state === "failed" && ["format", "shape"].includes(c.difference.reason));
-    return { tone: "bad", isComplete: false, title: isResult ? words.failed : words.proofFailed, lines: [...counts, ...(strange ? [words.otherVersion] : [])] };
+    return { tone: "bad", isComplete: false, title: missingFiles(checks) ? words.missing : isResult ? words.failed : words.proofFailed, lines: [...counts, ...(strange ? [words.otherVersion] : [])] };
   }
   const unchecked = checks.filter(c => c.isOfGiven), matches = factsOf("checksum")?.matches;
   const caveat = unchecked.length ? words.incomplete

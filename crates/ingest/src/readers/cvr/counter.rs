@@ -411,6 +411,9 @@ impl<'a> CvrCounter<'a> {
                 }
             }
         }
+        for blank in &self.source.ballots.blank {
+            mapping.choices.entry(visible(blank).into_owned()).or_insert_with(|| "blank".to_owned());
+        }
         Some(mapping)
     }
 }

@@ -1,0 +1,173 @@
+//! `outcome.csv`: the votes, status and seats of every candidate and list (docs/reference/outcome-csv.md).
+//!
+//! The table is derived from the record alone, so it reveals nothing that the record withholds.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use csv::{Terminator, WriterBuilder};
+use saylau_record::cell::defuse;
+use saylau_record::error::Error;
+use saylau_record::record::Record;
+use saylau_tally::election::{BallotOption, Constituency, Contest, Election, Party, Role, Round};
+use saylau_tally::finding::Severity;
+use saylau_tally::outcome::{Determination, ListSeats, Outcome};
+use saylau_tally::rules::ranked::Method;
+use saylau_tally::share::Share;
+use saylau_tally::text::Language;
+
+use crate::terminal::summary::share_base;
+use crate::view::list_results::ListResults;
+use crate::view::ranked::active_votes;
+use crate::view::rounds;
+
+/// The name of the file.
+pub(crate) const FILE: &str = "outcome.csv";
+
+/// The status of a candidate or list that has won a seat.
+pub(crate) const ELECTED: &str = "elected";
+
+/// The result of one option in one round.
+pub(crate) struct Row<'r> {
+    pub(crate) option: &'r BallotOption,
+    /// Whether the option is a list among which seats were distributed.
+    pub(crate) is_list: bool,
+    round: usize,
+    /// The votes, or `None` if no station has reported. In a ranked count, they are in the units of `method`.
+    votes: Option<u64>,
+    method: Option<Method>,
+    base: u64,
+    pub(crate) status: &'static str,
+    pub(crate) seats: Option<u64>,
+}
+
+/// Returns the contents of `outcome.csv`.
+///
+/// # Errors
+///
+/// Returns [`Error::Document`] if the CSV writer fails.
+pub fn outcome_csv(record: &Record) -> Result<Vec<u8>, Error> {
+    let csv_error = |error: &dyn std::fmt::Display| Error::Document { file: FILE, reason: error.to_string() };
+    let header = b"contest,constituency,round,name,party,votes,percent,status,seats\n".to_vec();
+    let mut writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(header);
+    for (contest, paper, rows) in rows_by_paper(record) {
+        for Row { option, round, votes, method, base, status, seats, .. } in rows {
+            let list_name = (contest.is_of_lists() && option.role == Role::Contender).then_some(&option.name);
+            let party = party(&record.election, contest, paper, option).map(|party| &party.name).or(list_name);
+            let percent = votes.and_then(|votes| Share::new(votes, base).percent(2));
+            let votes = votes.map(|votes| method.map_or(votes.into(), |method| method.votes(votes)));
+            let [votes, percent] = [votes, percent].map(|number| number.map_or_default(|number| number.to_string()));
+            let cells = [
+                contest.id.as_str(),
+                paper.id.as_str(),
+                &round.to_string(),
+                option.name.get(Language::English),
+                party.map_or("", |name| name.get(Language::English)),
+                &votes,
+                &percent,
+                status,
+                &seats.map_or_default(|seats| seats.to_string()),
+            ];
+            writer.write_record(cells.map(|cell| defuse(cell).into_owned())).map_err(|error| csv_error(&error))?;
+        }
+    }
+    writer.into_inner().map_err(|error| csv_error(&error))
+}
+
+/// Returns the party of an option. In a runoff, it may be stated only on the ballot paper of the first round.
+pub(crate) fn party<'e>(
+    election: &'e Election,
+    contest: &'e Contest,
+    paper: &Constituency,
+    option: &BallotOption,
+) -> Option<&'e Party> {
+    let in_first_round = || rounds::first_round(election, contest).constituency(&paper.id)?.option(&option.id);
+    election.party_of(if option.party.is_some() { option } else { in_first_round()? })
+}
+
+/// Returns each ballot paper with its rows, ordered by round and then by decreasing votes.
+pub(crate) fn rows_by_paper(record: &Record) -> impl Iterator<Item = (&Contest, &Constituency, Vec<Row<'_>>)> {
+    let (contests, (blocking, accepted)) = (&record.election.contests, record.findings.of_severity(Severity::Blocking));
+    // Missing stations are blocking findings too, but they affect only their own constituencies.
+    let is_in_doubt = accepted < blocking && contests.iter().all(|contest| record.progress(&contest.id).is_none());
+    contests.iter().zip(&record.results).zip(&record.sums).flat_map(move |((contest, result), sums)| {
+        contest.constituencies.iter().zip(&result.determinations).map(move |(paper, determination)| {
+            let counting = record.progress_in(&contest.id, &paper.id).map(|_| "counting");
+            let pending = counting.or(is_in_doubt.then_some("undecided"));
+            let has_rounds = !determination.rounds.is_empty() && determination.outcome != Outcome::NotValid;
+            let mut rows = if has_rounds && pending.is_none() {
+                ranked_rows(contest, paper, determination)
+            } else {
+                let votes = sums.constituencies.get(&paper.id).map_or(&[][..], |count| &count.votes);
+                single_round_rows(contest, paper, votes, determination, pending)
+            };
+            rows.sort_by_key(|row| (row.round, Reverse(row.votes)));
+            (contest, paper, rows)
+        })
+    })
+}
+
+/// Returns a row for each option. `pending` is the status of all rows if the outcome may still change.
+fn single_round_rows<'r>(
+    contest: &Contest,
+    paper: &'r Constituency,
+    votes: &[u64],
+    determination: &Determination,
+    pending: Option<&'static str>,
+) -> Vec<Row<'r>> {
+    let lists = ListResults::new(determination);
+    let base = share_base(determination).unwrap_or_else(|| votes.iter().copied().fold(0, u64::saturating_add));
+    let round = if contest.round == Round::First { 1 } else { 2 };
+    let is_list = matches!(determination.outcome, Outcome::Seats { .. });
+    let row = |(index, option): (usize, &'r BallotOption)| {
+        let (status, seats) =
+            pending.map_or_else(|| option_status(option, &determination.outcome, &lists), |status| (status, None));
+        Row { option, is_list, round, votes: votes.get(index).copied(), method: None, base, status, seats }
+    };
+    paper.options.iter().enumerate().map(row).collect()
+}
+
+/// Returns the status and the seats of an option on a ballot paper that is fully counted.
+fn option_status(option: &BallotOption, outcome: &Outcome, lists: &ListResults) -> (&'static str, Option<u64>) {
+    let id = &option.id;
+    match (outcome, option.role) {
+        (Outcome::Unresolved { .. }, _) => ("undecided", None),
+        (Outcome::Figures, _) => ("partial", None),
+        (Outcome::Leads { leading }, _) if leading.contains(id) => ("most-votes", None),
+        (Outcome::NotValid, _) | (_, Role::Yes) => (outcome.name(), None),
+        (_, Role::No) => ("against", None),
+        (_, Role::AgainstAll) => ("against-all", None),
+        (_, Role::WriteIn) => ("write-in", None),
+        (_, Role::Withdrawn) => ("withdrawn", None),
+        (Outcome::Runoff { between }, _) if between.contains(id) => ("runoff", Some(0)),
+        (Outcome::RepeatElection, _) => (outcome.name(), Some(0)),
+        (Outcome::Elected { elected }, _) if elected.contains(id) => (ELECTED, Some(1)),
+        _ => match lists.seats(id).map_or(0, ListSeats::taken) {
+            0 if lists.list_threshold(id).is_some_and(|comparison| !comparison.met) => ("below-threshold", Some(0)),
+            0 => ("not-elected", Some(0)),
+            seats => (ELECTED, Some(seats)),
+        },
+    }
+}
+
+/// Returns the rows of a ranked count. A candidate has none after being elected or eliminated.
+fn ranked_rows<'r>(contest: &Contest, paper: &'r Constituency, determination: &Determination) -> Vec<Row<'r>> {
+    let method = contest.ranked_method(paper).map(|(method, _)| method);
+    let (mut rows, mut elected) = (Vec::new(), BTreeSet::new());
+    for (counted, round) in determination.rounds.iter().zip(1..) {
+        let base = active_votes(counted);
+        for option in paper.options.iter().filter(|option| !elected.contains(&option.id)) {
+            let Some(&votes) = counted.votes.get(&option.id) else { continue };
+            let (status, seats) = match determination.outcome {
+                _ if counted.elected.contains(&option.id) => (ELECTED, Some(1)),
+                _ if counted.eliminated.contains(&option.id) => ("eliminated", Some(0)),
+                _ if round < determination.rounds.len() => ("continuing", Some(0)),
+                Outcome::Unresolved { .. } => ("undecided", None),
+                _ => ("not-elected", Some(0)),
+            };
+            rows.push(Row { option, is_list: false, round, votes: Some(votes), method, base, status, seats });
+        }
+        elected.extend(&counted.elected);
+    }
+    rows
+}

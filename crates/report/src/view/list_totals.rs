@@ -1,0 +1,96 @@
+//! The votes and seats of each list, summed over all constituencies.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use saylau_i18n::{Words, numbers};
+use saylau_record::record::Record;
+use saylau_tally::election::{Contest, ContestKind, Role};
+use saylau_tally::law::ContestResult;
+use saylau_tally::outcome::{Comparison, ListSeats};
+use saylau_tally::rules::CustomRule;
+
+use crate::terminal::summary;
+use crate::view::contest::{self, ConstituencyView, OptionRow};
+use crate::view::list_results::{ListResults, shortfall_note};
+use crate::view::palette::Palette;
+
+/// The totals of a contest.
+pub(crate) struct ListTotals<'r> {
+    /// The lists with seats, the other lists and then the other options, each by decreasing votes.
+    pub(crate) totals: Vec<Total<'r>>,
+    /// The base of the shares.
+    pub(crate) base: u64,
+    /// The sentence that states the base.
+    pub(crate) base_line: String,
+}
+
+/// The totals of one list or other option.
+#[derive(Default)]
+pub(crate) struct Total<'r> {
+    pub(crate) key: &'r str,
+    pub(crate) name: &'r str,
+    pub(crate) is_list: bool,
+    pub(crate) votes: u64,
+    pub(crate) seats: u64,
+    /// The list's comparison with its threshold in the last constituency in which it stands.
+    pub(crate) threshold: Option<Comparison>,
+}
+
+impl<'r> ListTotals<'r> {
+    /// Returns `None` unless the contest has lists under a custom rule in several constituencies, and all are decided.
+    pub(crate) fn new(record: &'r Record, contest: &'r Contest, result: &ContestResult, words: &Words) -> Option<Self> {
+        let (ContestKind::Custom(CustomRule::PartyList { .. }), [first, _, ..]) =
+            (&contest.kind, &result.determinations[..])
+        else {
+            return None;
+        };
+        let (mut totals, mut base) = (BTreeMap::<&str, Total>::new(), 0_u64);
+        for (paper, determination) in contest.constituencies.iter().zip(&result.determinations) {
+            let count = record.count_of(&contest.id, &paper.id)?;
+            if contest::is_open(determination) || record.progress_in(&contest.id, &paper.id).is_some() {
+                return None;
+            }
+            base = base.checked_add(summary::share_base(determination)?)?;
+            let lists = ListResults::new(determination);
+            for (option, votes) in paper.options.iter().zip(&count.votes) {
+                let total = totals.entry(option.list_key()).or_default();
+                total.key = option.list_key();
+                total.name =
+                    record.election.party_of(option).map_or(&option.name, |party| &party.name).get(words.language());
+                total.is_list = option.role == Role::Contender;
+                total.votes = total.votes.checked_add(*votes)?;
+                total.seats = total.seats.checked_add(lists.seats(&option.id).map_or(0, ListSeats::taken))?;
+                total.threshold = lists.list_threshold(&option.id);
+            }
+        }
+        let mut totals: Vec<Total> = totals.into_values().collect();
+        totals.sort_by_key(|total| Reverse((total.is_list, total.seats > 0, total.votes)));
+        Some(Self { totals, base, base_line: contest::base_line(record, contest, first, base, words) })
+    }
+
+    /// Returns the totals as the table of one ballot paper.
+    pub(crate) fn to_view(&self, contest: &Contest, palette: &Palette, words: &Words) -> ConstituencyView {
+        let row = |total: &Total| OptionRow {
+            name: total.name.to_owned(),
+            votes: numbers::whole(total.votes, words.language()),
+            share: contest::format_share(total.votes, self.base, total.threshold, words),
+            fill: numbers::permille(total.votes, self.base),
+            colour: palette.party(total.key),
+            seats: numbers::whole(total.seats, words.language()),
+            shortfall: total
+                .threshold
+                .filter(|_| contest.has_national_threshold())
+                .and_then(|comparison| shortfall_note("mark-short", comparison, words)),
+            won: total.seats > 0,
+            ..OptionRow::default()
+        };
+        ConstituencyView {
+            place: words.plain("all-constituencies"),
+            base: Some(self.base_line.clone()),
+            options: self.totals.iter().map(row).collect(),
+            seats: true,
+            ..ConstituencyView::default()
+        }
+    }
+}
