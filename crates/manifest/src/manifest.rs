@@ -73,7 +73,7 @@ impl ElectionFormat {
     ///
     /// # Panics
     ///
-    /// Panics if a source is [`SourceFormat::OfOtherKind`], which [`parse`](Self::parse) never returns.
+    /// Panics if a source is [`SourceFormat::KindMismatch`], which [`parse`](Self::parse) never returns.
     pub fn to_toml(&self) -> String {
         let mut inline = String::new();
         self.serialize(toml::ser::ValueSerializer::new(&mut inline)).expect("the model has only TOML values");

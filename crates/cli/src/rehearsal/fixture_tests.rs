@@ -87,7 +87,11 @@ fn committed_rehearsal_is_reproducible() {
     generate(result, &settings, &out).unwrap();
     for file in fs::read_dir(&out).unwrap() {
         let name = file.unwrap().file_name();
-        let committed = fs::read(fixtures.join("inputs/a-rehearsal-with-planted-faults").join(&name)).unwrap();
+        let path = fixtures.join("inputs/a-rehearsal-with-planted-faults").join(&name);
+        if std::env::var_os("SAYLAU_BLESS").is_some() {
+            fs::copy(out.join(&name), &path).unwrap();
+        }
+        let committed = fs::read(path).unwrap();
         assert!(fs::read(out.join(&name)).unwrap() == committed, "{} differs", name.display());
     }
 }
