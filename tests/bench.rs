@@ -4,7 +4,7 @@ use std::fs;
 
 use serde_json::{Value, json};
 
-use crate::program::saylau;
+use crate::program::{command, saylau};
 
 const SMALL: [&str; 4] = ["bench", "--ballots=3k", "--stations=20", "--rounds=1"];
 
@@ -76,8 +76,7 @@ fn leftovers_of_killed_run_are_removed() {
     let line = ["bench", path.to_str().unwrap(), "--kind=president", "--date=1999-01-10"];
     let entries = || fs::read_dir(scratch.path()).unwrap().count();
     while entries() == 1 {
-        let mut program = std::process::Command::new(env!("CARGO_BIN_EXE_saylau"));
-        let mut running = program.args(line).arg("--rounds=100000").spawn().unwrap();
+        let mut running = command().args(line).arg("--rounds=100000").spawn().unwrap();
         while entries() == 1 {
             assert!(running.try_wait().unwrap().is_none());
         }

@@ -1,20 +1,22 @@
-//! Every folder of `fixtures/` with an `expected.toml` is a test.
+//! Runs each election in `fixtures/` that has an `expected.toml` as a test.
 //!
-//! The folder is certified as a user would do it, and what comes out is held against what the folder expects: the exit code, the
-//! outcome of every contest it names, the findings, the error and its place. Whatever is written must then verify, with and
-//! without the inputs, and must be the same to the byte with one thread and with eight.
+//! The election is certified, and the exit code, outcomes, findings and error are compared with `expected.toml`. The
+//! result must then verify with and without its inputs, and must not depend on the number of threads.
+
+#![allow(clippy::unwrap_used, reason = "a failed unwrap is a failed test")]
 
 mod program;
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
+use std::ffi::{OsStr, OsString};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
-use libtest_mimic::{Arguments, Failed, Trial};
-use program::{fixtures, saylau};
+use libtest_mimic::{Arguments, Trial};
+use program::{Run, fixtures, saylau, saylau_with_threads, stride};
 use serde::Deserialize;
-use serde_json::Value;
+use serde_json::{Value, json};
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -23,7 +25,7 @@ struct Expected {
     #[serde(default)]
     provisional: bool,
     edition: Option<String>,
-    /// What the summary for a terminal holds.
+    /// Text that the output must contain.
     #[serde(default)]
     says: Vec<String>,
     #[serde(default)]
@@ -85,253 +87,191 @@ fn nation() -> String {
 }
 
 fn main() -> ExitCode {
-    let mut arguments = Arguments::from_args();
-    // The program uses threads of its own; more tests at once than this only makes them wait for each other.
-    arguments.test_threads.get_or_insert(4);
     let mut folders = Vec::new();
-    folders_with_expectation(&fixtures(), &mut folders);
-    assert!(!folders.is_empty(), "no fixture found");
+    find_elections(&fixtures(), &mut folders);
+    assert!(!folders.is_empty(), "no fixtures found");
     folders.sort();
-    let trials = folders
-        .into_iter()
-        .map(|folder| {
-            let name = folder.strip_prefix(fixtures()).unwrap_or(&folder).display().to_string();
-            Trial::test(name, move || check(&folder).map_err(Failed::from))
+    let trials = folders.into_iter().enumerate().map(|(index, folder)| {
+        let name = folder.strip_prefix(fixtures()).unwrap().display().to_string();
+        Trial::test(name, move || {
+            check(&folder, index.is_multiple_of(stride(8)));
+            Ok(())
         })
-        .collect();
-    libtest_mimic::run(&arguments, trials).exit_code()
+    });
+    libtest_mimic::run(&Arguments::from_args(), trials.collect()).exit_code()
 }
 
-fn folders_with_expectation(folder: &Path, found: &mut Vec<PathBuf>) {
+fn find_elections(folder: &Path, found: &mut Vec<PathBuf>) {
     if folder.join("expected.toml").is_file() {
-        // Folders that are not elections have tests of their own.
+        // Other tests cover the fixtures that are not elections.
         if folder.join("election.toml").is_file() {
             found.push(folder.to_owned());
         }
         return;
     }
-    for entry in fs::read_dir(folder).expect("fixtures can be listed") {
-        let path = entry.expect("fixtures can be listed").path();
+    for entry in fs::read_dir(folder).unwrap() {
+        let path = entry.unwrap().path();
         if path.is_dir() {
-            folders_with_expectation(&path, found);
+            find_elections(&path, found);
         }
     }
 }
 
-fn check(folder: &Path) -> Result<(), String> {
-    let text = fs::read_to_string(folder.join("expected.toml")).map_err(|error| error.to_string())?;
-    let expected: Expected = toml::from_str(&text).map_err(|error| error.to_string())?;
-    let scratch = tempfile::tempdir().map_err(|error| error.to_string())?;
-    let out = scratch.path().join("out");
+/// Checks a fixture against its `expected.toml`. If `is_thorough`, also checks that its result is reproducible.
+fn check(folder: &Path, is_thorough: bool) {
+    let expected: Expected = toml::from_str(&fs::read_to_string(folder.join("expected.toml")).unwrap()).unwrap();
+    let scratch = tempfile::tempdir().unwrap();
+    let (out, again) = (scratch.path().join("out"), scratch.path().join("again"));
+    let certify = |out: &Path, threads: usize, options: &[&str]| {
+        let law = expected.edition.iter().flat_map(|edition| ["--law", edition]);
+        let arguments = ["certify".as_ref(), folder.as_os_str(), "--out".as_ref(), out.as_os_str()];
+        saylau_with_threads(threads, arguments.into_iter().chain(law.chain(options.iter().copied()).map(OsStr::new)))
+    };
 
-    let mut run = certify(folder, &out, &expected, &["--threads", "1", "--steps"]);
-    same("exit code", &Some(expected.exit), &run.code).map_err(|message| format!("{message}\n{}", run.stderr))?;
+    let mut run = certify(&out, 1, &["--steps"]);
+    assert_exit(&run, expected.exit);
     if let Some(error) = &expected.error {
-        error_is_as_expected(error, &run.stderr)?;
-        let run = certify(folder, &out, &expected, &["--lang", "ru"]);
-        ensure(is_russian(&run.stderr), &format!("not all of this is in Russian:\n{}", run.stderr))?;
-    }
-    match expected.exit {
-        0 => {}
-        3 => {
-            ensure(!out.exists(), "a refused certification must write nothing")?;
-            ensure(!run.stderr.trim().is_empty(), "a refusal must give its reasons")?;
-            if !expected.provisional {
-                return Ok(());
-            }
-            run = certify(folder, &out, &expected, &["--threads", "1", "--provisional"]);
-            same("exit code of --provisional", &Some(0), &run.code).map_err(|m| format!("{m}\n{}", run.stderr))?;
+        for text in [&error.place, &error.contains].into_iter().flatten() {
+            assert!(run.stderr.contains(text), "expected `{text}` in the message:\n{}", run.stderr);
         }
-        _ => return ensure(!out.exists(), "a failed run must write nothing"),
+        let stderr = certify(&out, 1, &["--lang", "ru"]).stderr;
+        assert!(is_russian(&stderr), "not fully translated to Russian:\n{stderr}");
+    }
+    let options: &[&str] = if expected.exit == 0 { &[] } else { &["--provisional"] };
+    if expected.exit != 0 {
+        assert!(!out.exists(), "a failed run must write nothing");
+        assert!(!run.stderr.trim().is_empty(), "a failed run must give a reason");
+        if expected.exit != 3 || !expected.provisional {
+            return;
+        }
+        run = certify(&out, 1, options);
+        assert_exit(&run, 0);
     }
 
+    let output = run.stderr + &run.stdout;
     for text in &expected.says {
-        let printed = format!("{}{}", run.stderr, run.stdout);
-        ensure(printed.contains(text.as_str()), &format!("expected `{text}` in the output:\n{printed}"))?;
+        assert!(output.contains(text), "expected `{text}` in the output:\n{output}");
     }
-    let record = fs::read_to_string(out.join("record.json")).map_err(|error| error.to_string())?;
-    let record: Value = serde_json::from_str(&record).map_err(|error| error.to_string())?;
+    let record: Value = serde_json::from_slice(&fs::read(out.join("record.json")).unwrap()).unwrap();
     for outcome in &expected.outcome {
-        outcome_is_as_expected(outcome, &record)
-            .map_err(|m| format!("{}/{}: {m}", outcome.contest, outcome.constituency))?;
+        assert_outcome(outcome, &record);
     }
-    findings_are_as_expected(&expected, &out)?;
+    assert_findings(&expected, &out);
     if let Some(count) = &expected.count {
-        count_is_as_expected(count, &record)?;
+        assert_count(count, &record);
     }
-    verifies(&out, folder)?;
-    the_same_bytes_with_eight_threads(folder, &out, &expected, scratch.path())
+    if is_thorough {
+        assert_exit(&saylau([Path::new("verify"), &out]), 0);
+        assert_exit(&saylau([Path::new("verify"), &out, Path::new("--inputs"), folder]), 0);
+        assert_exit(&certify(&again, 8, options), 0);
+        assert_eq!(file_names(&out), file_names(&again));
+        for name in file_names(&out) {
+            let is_same = fs::read(out.join(&name)).unwrap() == fs::read(again.join(&name)).unwrap();
+            assert!(is_same, "{} differs between one thread and eight", name.display());
+        }
+    }
 }
 
-fn certify(folder: &Path, out: &Path, expected: &Expected, more: &[&str]) -> program::Run {
-    let mut arguments: Vec<&std::ffi::OsStr> =
-        vec!["certify".as_ref(), folder.as_ref(), "--out".as_ref(), out.as_ref()];
-    if let Some(edition) = &expected.edition {
-        arguments.extend(["--law".as_ref(), std::ffi::OsStr::new(edition)]);
-    }
-    arguments.extend(more.iter().map(std::ffi::OsStr::new));
-    saylau(arguments)
+#[track_caller]
+fn assert_exit(run: &Run, code: i32) {
+    assert_eq!(run.code, Some(code), "{}{}", run.stdout, run.stderr);
 }
 
-fn error_is_as_expected(error: &Error, stderr: &str) -> Result<(), String> {
-    for wanted in [&error.place, &error.contains].into_iter().flatten() {
-        ensure(stderr.contains(wanted.as_str()), &format!("expected `{wanted}` in the message:\n{stderr}"))?;
-    }
-    Ok(())
-}
-
-/// Whether an error and its way out are said in Russian. What the readers of TOML, JSON and XML say of a syntax stays as they say it.
+/// Returns `true` if an error and its help are in Russian. Syntax errors from the TOML, JSON and XML parsers are not
+/// translated.
 fn is_russian(stderr: &str) -> bool {
-    let said = stderr.lines().filter_map(|line| {
+    let mut messages = stderr.lines().filter_map(|line| {
         let error = line.strip_prefix("ошибка").filter(|_| !line.starts_with("ошибка[syntax]"));
         error.or_else(|| line.trim_start().strip_prefix("= подсказка"))
     });
-    // What the law leaves open is no error, and its text is Russian from the first word.
-    let begins = stderr.starts_with(|first: char| matches!(first, 'А'..='я'));
-    begins && said.into_iter().all(|said| said.contains(|c| matches!(c, 'а'..='я')))
+    // An open question has no error prefix, but it also starts with a Russian word.
+    stderr.starts_with(|first: char| matches!(first, 'А'..='я'))
+        && messages.all(|message| message.contains(|c| matches!(c, 'а'..='я')))
 }
 
-fn outcome_is_as_expected(expected: &Outcome, record: &Value) -> Result<(), String> {
-    let results = record["results"].as_array().ok_or("the record has no results")?;
-    let result =
-        results.iter().find(|result| result["contest"] == expected.contest.as_str()).ok_or("no such contest")?;
-    let determination = result["determinations"]
-        .as_array()
-        .and_then(|all| all.iter().find(|one| one["constituency"] == expected.constituency.as_str()))
-        .ok_or("no such constituency")?;
-    let outcome = &determination["outcome"];
-    same("kind", &Value::from(expected.kind.as_str()), &outcome["kind"])?;
+/// Returns the element of an array whose `key` has this value.
+#[track_caller]
+fn find<'a>(array: &'a Value, key: &str, value: &str) -> &'a Value {
+    let found = array.as_array().unwrap().iter().find(|element| element[key] == value);
+    found.unwrap_or_else(|| panic!("the record has no {key} `{value}`"))
+}
+
+fn assert_outcome(expected: &Outcome, record: &Value) {
+    let context = format!("{}/{}", expected.contest, expected.constituency);
+    let result = find(&record["results"], "contest", &expected.contest);
+    let determination = find(&result["determinations"], "constituency", &expected.constituency);
+    let (outcome, question) = (&determination["outcome"], &determination["outcome"]["question"]);
+    // Each triple is a name, the expected value (null if it is not checked) and the actual value.
+    for (name, expected, actual) in [
+        ("kind", json!(expected.kind), outcome["kind"].clone()),
+        ("vacant", json!(expected.vacant), outcome["vacant"].clone()),
+        ("elected", json!(expected.elected), outcome["elected"].clone()),
+        ("between", sorted(json!(expected.between)), sorted(outcome["between"].clone())),
+        ("question", json!(expected.question), question["kind"].clone()),
+        ("among", sorted(json!(expected.among)), sorted(question["among"].clone())),
+        ("choose", json!(expected.choose), question["choose"].clone()),
+    ] {
+        assert!(expected.is_null() || actual == expected, "{context}: {name}: expected {expected}, found {actual}");
+    }
     if let Some(seats) = &expected.seats {
-        let found = outcome["seats"].as_array().ok_or("no seats")?;
-        let found: BTreeMap<String, u64> = found
-            .iter()
-            .filter_map(|list| Some((list["option"].as_str()?.to_owned(), list["seats"].as_u64()?)))
-            .filter(|(_, seats)| *seats > 0)
-            .collect();
-        same("seats", seats, &found)?;
-    }
-    if let Some(vacant) = expected.vacant {
-        same("vacant seats", &Value::from(vacant), &outcome["vacant"])?;
-    }
-    if let Some(elected) = &expected.elected {
-        same("elected", &Value::from(elected.clone()), &outcome["elected"])?;
-    }
-    if let Some(between) = &expected.between {
-        same("runoff pair", &sorted(&Value::from(between.clone())), &sorted(&outcome["between"]))?;
-    }
-    if let Some(question) = &expected.question {
-        same("question", &Value::from(question.as_str()), &outcome["question"]["kind"])?;
-    }
-    if let Some(among) = &expected.among {
-        same("among", &sorted(&Value::from(among.clone())), &sorted(&outcome["question"]["among"]))?;
-    }
-    if let Some(choose) = expected.choose {
-        same("choose", &Value::from(choose), &outcome["question"]["choose"])?;
+        let lists = outcome["seats"].as_array().unwrap().iter().filter(|list| list["seats"] != 0);
+        let lists = lists.map(|list| (list["option"].as_str().unwrap().to_owned(), list["seats"].as_u64().unwrap()));
+        assert_eq!(&lists.collect::<BTreeMap<_, _>>(), seats, "{context}: seats");
     }
     let flags = determination["flags"].to_string();
     for flag in &expected.flags {
-        ensure(flags.contains(flag.as_str()), &format!("expected the flag `{flag}` in {flags}"))?;
+        assert!(flags.contains(flag), "{context}: expected the flag `{flag}` in {flags}");
     }
-    ensure(
-        determination["steps"].as_array().is_some_and(|steps| !steps.is_empty()),
-        "an outcome must give the steps that led to it",
-    )
+    assert!(!determination["steps"].as_array().unwrap().is_empty(), "{context}: the outcome has no steps");
 }
 
-fn findings_are_as_expected(expected: &Expected, out: &Path) -> Result<(), String> {
-    let mut reader = csv::Reader::from_path(out.join("findings.csv")).map_err(|error| error.to_string())?;
-    let mut found: BTreeMap<String, usize> = BTreeMap::new();
-    for record in reader.records() {
-        let record = record.map_err(|error| error.to_string())?;
-        *found.entry(record.get(0).unwrap_or_default().to_owned()).or_default() += 1;
+fn assert_findings(expected: &Expected, out: &Path) {
+    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
+    for row in csv::Reader::from_path(out.join("findings.csv")).unwrap().records() {
+        *counts.entry(row.unwrap()[0].to_owned()).or_default() += 1;
     }
     for finding in &expected.finding {
-        let count = found.remove(&finding.code).unwrap_or(0);
-        same(&format!("findings `{}`", finding.code), &finding.count, &count)?;
+        assert_eq!(counts.remove(&finding.code).unwrap_or(0), finding.count, "findings `{}`", finding.code);
     }
-    ensure(expected.other_findings || found.is_empty(), &format!("findings nobody expected: {found:?}"))
+    assert!(expected.other_findings || counts.is_empty(), "unexpected findings: {counts:?}");
 }
 
-fn count_is_as_expected(expected: &Count, record: &Value) -> Result<(), String> {
-    let sources = record["sources"].as_array().ok_or("the record has no sources")?;
-    for (key, wanted) in [
+fn assert_count(expected: &Count, record: &Value) {
+    for (key, rows) in [
         ("rows_read", expected.rows_read),
         ("rows_counted", expected.rows_counted),
         ("rows_set_aside", expected.rows_set_aside),
     ] {
-        if let Some(wanted) = wanted {
-            let found: u64 = sources.iter().filter_map(|source| source[key].as_u64()).sum();
-            same(key, &wanted, &found)?;
-        }
+        let actual: u64 = record["sources"].as_array().unwrap().iter().filter_map(|source| source[key].as_u64()).sum();
+        assert!(rows.is_none_or(|rows| rows == actual), "{key}: expected {rows:?}, found {actual}");
     }
-    let Some(contest) = &expected.contest else { return Ok(()) };
-    let contests = record["election"]["contests"].as_array().ok_or("the record has no contests")?;
-    let definition = contests.iter().find(|one| one["id"] == contest.as_str()).ok_or("no such contest")?;
-    let sums = record["sums"].as_array().ok_or("the record has no sums")?;
-    let sums = sums.iter().find(|one| one["contest"] == contest.as_str()).ok_or("no sums of the contest")?;
-    let mut votes: BTreeMap<String, u64> = BTreeMap::new();
-    for constituency in definition["constituencies"].as_array().ok_or("no constituencies")? {
-        let id = constituency["id"].as_str().ok_or("a constituency without identifier")?;
-        let options = constituency["options"].as_array().ok_or("no options")?;
+    let Some(contest) = &expected.contest else { return };
+    let definition = find(&record["election"]["contests"], "id", contest);
+    let sums = find(&record["sums"], "contest", contest);
+    let mut votes: BTreeMap<&str, u64> = BTreeMap::new();
+    for constituency in definition["constituencies"].as_array().unwrap() {
         // A constituency without stations has no sums.
+        let id = constituency["id"].as_str().unwrap();
         let Some(cast) = sums["constituencies"][id]["votes"].as_array() else { continue };
-        for (option, cast) in options.iter().zip(cast) {
-            let option = option["id"].as_str().ok_or("an option without identifier")?;
-            *votes.entry(option.to_owned()).or_default() += cast.as_u64().ok_or("votes are no number")?;
+        for (option, cast) in constituency["options"].as_array().unwrap().iter().zip(cast) {
+            *votes.entry(option["id"].as_str().unwrap()).or_default() += cast.as_u64().unwrap();
         }
     }
-    for (option, wanted) in &expected.votes {
-        same(&format!("votes of {option}"), &Some(wanted), &votes.get(option))?;
+    for (option, count) in &expected.votes {
+        assert_eq!(votes.get(option.as_str()), Some(count), "votes for {option}");
     }
-    Ok(())
 }
 
-fn verifies(out: &Path, folder: &Path) -> Result<(), String> {
-    let alone = saylau([Path::new("verify"), out]);
-    ensure(alone.code == Some(0), &format!("verify without the inputs: {}{}", alone.stdout, alone.stderr))?;
-    let whole = saylau([Path::new("verify"), out, Path::new("--inputs"), folder]);
-    ensure(whole.code == Some(0), &format!("verify with the inputs: {}{}", whole.stdout, whole.stderr))
+fn file_names(folder: &Path) -> Vec<OsString> {
+    let mut names: Vec<_> = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().file_name()).collect();
+    names.sort();
+    names
 }
 
-fn the_same_bytes_with_eight_threads(
-    folder: &Path,
-    out: &Path,
-    expected: &Expected,
-    scratch: &Path,
-) -> Result<(), String> {
-    let again = scratch.join("again");
-    let mut more = vec!["--threads", "8"];
-    if expected.exit == 3 {
-        more.push("--provisional");
+/// Sorts an array of strings. Other values are returned unchanged.
+fn sorted(mut value: Value) -> Value {
+    if let Some(array) = value.as_array_mut() {
+        array.sort_by_key(Value::to_string);
     }
-    certify(folder, &again, expected, &more);
-    let names = file_names(out)?;
-    same("files", &names, &file_names(&again)?)?;
-    for name in names {
-        let bytes = |folder: &Path| fs::read(folder.join(&name)).map_err(|error| error.to_string());
-        ensure(bytes(out)? == bytes(&again)?, &format!("{name} differs between one thread and eight"))?;
-    }
-    Ok(())
-}
-
-fn file_names(folder: &Path) -> Result<BTreeSet<String>, String> {
-    fs::read_dir(folder)
-        .map_err(|error| error.to_string())?
-        .map(|entry| Ok(entry.map_err(|error| error.to_string())?.file_name().to_string_lossy().into_owned()))
-        .collect()
-}
-
-fn sorted(list: &Value) -> Vec<String> {
-    let mut texts: Vec<String> =
-        list.as_array().into_iter().flatten().map(|value| value.as_str().unwrap_or_default().to_owned()).collect();
-    texts.sort();
-    texts
-}
-
-fn same<T: PartialEq + std::fmt::Debug>(what: &str, expected: &T, found: &T) -> Result<(), String> {
-    ensure(expected == found, &format!("{what}: expected {expected:?}, found {found:?}"))
-}
-
-fn ensure(holds: bool, message: &str) -> Result<(), String> {
-    if holds { Ok(()) } else { Err(message.to_owned()) }
+    value
 }

@@ -1,9 +1,11 @@
-//! The fuzzer's targets, without a fuzzer: on everything that was ever found, on seeds, and on a fixed number of changed seeds.
+//! Runs the fuzz targets without a fuzzer: on past failures, on the seeds, and on a fixed number of mutated seeds.
 //!
-//! The changes follow from the name of the target alone, so a run tries the same on every machine. `SAYLAU_FUZZ_TRIES=50` tries fifty
-//! times as many; what falls is written into the build folder and named, and belongs into `fixtures/fuzz/` with the correction.
+//! The mutations depend only on the name of the target, so runs are reproducible. `SAYLAU_FUZZ_TRIES=50` tries fifty
+//! times as many. A failing input is saved in the build directory; commit it to `fixtures/fuzz/` with the fix.
+//!
+//! `cargo test` skips this target unless it is named: `cargo test --test fuzz`.
 
-#![allow(clippy::unwrap_used, reason = "a test may fall")]
+#![allow(clippy::unwrap_used, reason = "a failed unwrap is a failed test")]
 
 #[path = "../fuzz/src/lib.rs"]
 mod targets;
@@ -20,15 +22,15 @@ fn main() -> ExitCode {
     let mut arguments = Arguments::from_args();
     arguments.test_threads.get_or_insert(4);
     let trials = TARGETS.iter().flat_map(|target| {
-        let found = Trial::test(format!("{}: what was found", target.name), || what_was_found(target));
-        let changed = Trial::test(format!("{}: seeds and changed seeds", target.name), || changed_seeds(target));
-        [found, changed]
+        let replay = Trial::test(format!("{}: regressions", target.name), || replay_regressions(target));
+        let seeds = Trial::test(format!("{}: seeds and mutations", target.name), || run_seeds(target));
+        [replay, seeds]
     });
     libtest_mimic::run(&arguments, trials.collect()).exit_code()
 }
 
-/// The bytes that once made this target fall.
-fn kept(target: &Target) -> Vec<PathBuf> {
+/// Returns the inputs on which the target has failed before.
+fn regressions(target: &Target) -> Vec<PathBuf> {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures/fuzz").join(target.name);
     let Ok(entries) = fs::read_dir(folder) else { return Vec::new() };
     let mut files: Vec<PathBuf> = entries.map(|entry| entry.unwrap().path()).collect();
@@ -36,49 +38,49 @@ fn kept(target: &Target) -> Vec<PathBuf> {
     files
 }
 
-fn what_was_found(target: &Target) -> Result<(), Failed> {
-    for path in kept(target) {
-        attempt(target, &fs::read(&path).unwrap(), &path.display().to_string())?;
+fn replay_regressions(target: &Target) -> Result<(), Failed> {
+    for path in regressions(target) {
+        run_input(target, &fs::read(&path).unwrap(), &path.display().to_string())?;
     }
     Ok(())
 }
 
-fn changed_seeds(target: &Target) -> Result<(), Failed> {
+fn run_seeds(target: &Target) -> Result<(), Failed> {
     let mut seeds = (target.seeds)();
-    assert!(!seeds.is_empty(), "{} starts from nothing", target.name);
+    assert!(!seeds.is_empty(), "{} has no seeds", target.name);
     for (number, seed) in seeds.iter().enumerate() {
-        attempt(target, seed, &format!("seed {number}"))?;
+        run_input(target, seed, &format!("seed {number}"))?;
         if let Some(corpus) = env::var_os("SAYLAU_FUZZ_CORPUS") {
             let folder = Path::new(&corpus).join(target.name);
             fs::create_dir_all(&folder)?;
             fs::write(folder.join(format!("seed-{number}")), seed)?;
         }
     }
-    seeds.extend(kept(target).iter().map(|path| fs::read(path).unwrap()));
+    seeds.extend(regressions(target).iter().map(|path| fs::read(path).unwrap()));
     let times = env::var("SAYLAU_FUZZ_TRIES").ok().and_then(|times| times.parse().ok()).unwrap_or(1);
-    let mut chance = Chance::of(target.name);
+    let mut rng = Rng::from_name(target.name);
     for number in 0..target.tries * times {
-        let changed = chance.change(&seeds, target.words);
-        attempt(target, &changed, &format!("try {number}"))?;
+        let input = rng.mutate(&seeds, target.words);
+        run_input(target, &input, &format!("try {number}"))?;
     }
     Ok(())
 }
 
-fn attempt(target: &Target, bytes: &[u8], what: &str) -> Result<(), Failed> {
+fn run_input(target: &Target, bytes: &[u8], what: &str) -> Result<(), Failed> {
     catch_unwind(AssertUnwindSafe(|| (target.run)(bytes))).map_err(|panic| {
         let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("{}-found", target.name));
         fs::write(&path, bytes).unwrap();
         let text = panic.downcast_ref::<String>().cloned();
         let text = text.or_else(|| panic.downcast_ref::<&str>().map(|text| (*text).to_owned())).unwrap_or_default();
-        format!("{what} makes `{}` fall: {text}\nits bytes are in {}", target.name, path.display()).into()
+        format!("`{}` failed on {what}: {text}\nthe input is saved in {}", target.name, path.display()).into()
     })
 }
 
-/// A source of numbers that is the same everywhere: the generator SplitMix64.
-struct Chance(u64);
+/// A portable random number generator (SplitMix64).
+struct Rng(u64);
 
-impl Chance {
-    fn of(name: &str) -> Self {
+impl Rng {
+    fn from_name(name: &str) -> Self {
         Self(
             name.bytes()
                 .fold(0xcbf2_9ce4_8422_2325, |state, byte| (state ^ u64::from(byte)).wrapping_mul(0x0100_0000_01b3)),
@@ -92,13 +94,13 @@ impl Chance {
         mixed ^ mixed >> 31
     }
 
-    /// A number below `end`, which is not zero.
+    /// Returns a number below `end`, which must not be zero.
     fn below(&mut self, end: usize) -> usize {
         usize::try_from(self.next() % u64::try_from(end).unwrap()).unwrap()
     }
 
-    /// A seed with one to four changes. The first byte, which may choose a kind of input, is rarely one of them.
-    fn change(&mut self, seeds: &[Vec<u8>], words: &[&str]) -> Vec<u8> {
+    /// Returns a seed with one to four mutations. The first byte may select the kind of input, so it is rarely changed.
+    fn mutate(&mut self, seeds: &[Vec<u8>], words: &[&str]) -> Vec<u8> {
         let mut bytes = seeds[self.below(seeds.len())].clone();
         for _ in 0..=self.below(4) {
             let from = usize::from(self.below(10) > 0).min(bytes.len());
@@ -117,21 +119,21 @@ impl Chance {
                     let word = words[self.below(words.len())];
                     bytes.splice(at..end, word.bytes()).for_each(drop);
                 }
-                6 => self.another_number(&mut bytes, at),
+                6 => self.replace_number(&mut bytes, at),
                 7 => {
                     let other = &seeds[self.below(seeds.len())];
                     let start = self.below(other.len().max(1));
                     let part = other[start.min(other.len())..(start + 40).min(other.len())].to_vec();
                     bytes.splice(at..at, part).for_each(drop);
                 }
-                _ => self.another_line(&mut bytes),
+                _ => self.mutate_lines(&mut bytes),
             }
         }
         bytes
     }
 
-    /// Puts another number in the place of the next one.
-    fn another_number(&mut self, bytes: &mut Vec<u8>, at: usize) {
+    /// Replaces the first number at or after `at`.
+    fn replace_number(&mut self, bytes: &mut Vec<u8>, at: usize) {
         const NUMBERS: [&str; 8] =
             ["0", "1", "-1", "7", "100", "4294967296", "9007199254740992", "18446744073709551615"];
         let Some(start) = (at..bytes.len()).find(|place| bytes[*place].is_ascii_digit()) else { return };
@@ -139,8 +141,8 @@ impl Chance {
         bytes.splice(start..end, NUMBERS[self.below(NUMBERS.len())].bytes()).for_each(drop);
     }
 
-    /// Takes a line away, doubles it or swaps it with another.
-    fn another_line(&mut self, bytes: &mut Vec<u8>) {
+    /// Removes, duplicates or swaps a line.
+    fn mutate_lines(&mut self, bytes: &mut Vec<u8>) {
         let mut lines: Vec<Vec<u8>> = bytes.split_inclusive(|byte| *byte == b'\n').map(<[u8]>::to_vec).collect();
         if lines.is_empty() {
             return;

@@ -15,7 +15,7 @@ use saylau::{
 };
 use serde_json::Value;
 
-use crate::program::{Run, fixtures};
+use crate::program::{Run, fixtures, saylau_in, stride};
 
 const TIE: &str = "candidate,votes\nAsh,40\nElm,30\nFir,30\n";
 const CANCELLED: &str = "ballot,choice,status\n1,Ash,cast\n2,Elm,cancelled\n3,Ash,cast\n4,Elm,cancelled\n5,Elm,cast\n";
@@ -43,9 +43,8 @@ fn run(files: &Files, line: &str) -> (tempfile::TempDir, Run) {
         fs::create_dir_all(folder.path().join(name).parent().unwrap()).unwrap();
         fs::write(folder.path().join(name), bytes).unwrap();
     }
-    let mut program = Command::new(env!("CARGO_BIN_EXE_saylau"));
-    let run = program.env("LC_ALL", "C").current_dir(folder.path()).args(line.split(' ')).output().unwrap();
-    (folder, run.into())
+    let run = saylau_in(&folder, line.split(' '));
+    (folder, run)
 }
 
 /// Returns in-memory elections, each with its files and the equivalent command line.
@@ -373,10 +372,12 @@ fn library_does_not_depend_on_cli() {
 
 #[test]
 fn every_fixture_answer_resolves_its_question() {
-    let (mut followed, mut faults) = (0, Vec::new());
+    let (mut followed, mut faults, stride) = (0, Vec::new(), stride(11));
     let mut seen = BTreeSet::new();
-    for (name, bytes) in
-        files_in(&fixtures()).iter().filter(|(name, _)| Path::new(name).extension() == Some("csv".as_ref()))
+    for (name, bytes) in files_in(&fixtures())
+        .iter()
+        .filter(|(name, _)| Path::new(name).extension() == Some("csv".as_ref()))
+        .step_by(stride)
     {
         // Elsewhere, files with one header differ only in their figures.
         if name.starts_with("released")
@@ -399,7 +400,7 @@ fn every_fixture_answer_resolves_its_question() {
             }
         }
     }
-    assert!(followed > 10 && faults.is_empty(), "{followed} answers\n{}", faults.join("\n"));
+    assert!(followed > 10 / stride && faults.is_empty(), "{followed} answers\n{}", faults.join("\n"));
 }
 
 #[test]

@@ -11,6 +11,7 @@ mod fit;
 mod import;
 mod library;
 mod manual;
+mod node;
 mod parliament;
 mod program;
 mod three_crates;

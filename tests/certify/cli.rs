@@ -1,10 +1,9 @@
-//! End-to-end tests of the command line that a fixture cannot express.
+//! Tests of the command line that start the executable.
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
-use crate::program::{Run, fixtures, saylau};
+use crate::program::{Run, command, fixtures, spawn, spawn_in};
 
 fn majilis_2004() -> PathBuf {
     fixtures().join("history/majilis-2004-lists")
@@ -13,7 +12,7 @@ fn majilis_2004() -> PathBuf {
 /// Certifies the Majilis of 2004 into `scratch/out`.
 fn certified(scratch: &Path) -> PathBuf {
     let out = scratch.join("out");
-    let run = saylau([Path::new("certify"), &majilis_2004(), Path::new("--out"), &out]);
+    let run = spawn([Path::new("certify"), &majilis_2004(), Path::new("--out"), &out]);
     assert_eq!(run.code, Some(0), "{}", run.stderr);
     out
 }
@@ -37,7 +36,7 @@ fn final_count_suggests_protocol_command() {
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
     for (more, expected) in [(vec![], true), (vec![Path::new("--provisional")], false)] {
-        let run = saylau([vec![Path::new("certify"), &majilis_2004(), Path::new("--out"), &out], more].concat());
+        let run = spawn([vec![Path::new("certify"), &majilis_2004(), Path::new("--out"), &out], more].concat());
         let command = format!("saylau protocol {}", out.display());
         assert_eq!(run.stdout.contains(&command), expected, "{}", run.stdout);
     }
@@ -47,9 +46,9 @@ fn final_count_suggests_protocol_command() {
 fn every_build_writes_printable_protocol() {
     let scratch = tempfile::tempdir().unwrap();
     let (out, commission) = (scratch.path().join("out"), fixtures().join("oddities/a-commission-of-seven"));
-    let run = saylau([Path::new("certify"), &commission, Path::new("--out"), &out]);
+    let run = spawn([Path::new("certify"), &commission, Path::new("--out"), &out]);
     let command = run.stdout.lines().find_map(|line| line.strip_prefix("Next     saylau ")).unwrap();
-    let run = saylau(command.split(' '));
+    let run = spawn(command.split(' '));
     assert_eq!(run.code, Some(0), "{}", run.stderr);
     let page = fs::read_to_string(scratch.path().join("out-protocol.html")).unwrap();
     assert!(run.stdout.ends_with("out-protocol.html\n") && page.contains("<html lang=\"en\">"), "{}", run.stdout);
@@ -63,20 +62,20 @@ fn output_can_be_quiet_coloured_or_json() {
     let file = scratch.path().join("results.csv");
     fs::write(&file, "Ward,Ellen Park,Thomas Wright\nNorth,412,391\nSouth,305,340\nEast,288,260\n").unwrap();
     let (file, out) = (file.to_str().unwrap(), scratch.path().join("out").into_os_string().into_string().unwrap());
-    let run = saylau(["tally", file, "-q"]);
+    let run = spawn(["tally", file, "-q"]);
     assert!(run.stdout.contains("Ellen Park") && run.stderr.is_empty(), "{}", run.stderr);
-    assert_eq!(saylau(["tally", file, "--json"]).stdout, saylau(["tally", file, "--format", "json"]).stdout);
+    assert_eq!(spawn(["tally", file, "--json"]).stdout, spawn(["tally", file, "--format", "json"]).stdout);
     let majilis = majilis_2004().into_os_string().into_string().unwrap();
-    let run = saylau(["certify", &majilis, "-o", &out, "--color", "always"]);
+    let run = spawn(["certify", &majilis, "-o", &out, "--color", "always"]);
     assert!(run.stdout.contains("\n\u{1b}[1mOtan wins 7 of the 10 seats."), "{}", run.stdout);
-    let quiet = saylau(["certify", &majilis, "-o", &out, "--quiet"]).stdout;
+    let quiet = spawn(["certify", &majilis, "-o", &out, "--quiet"]).stdout;
     assert!(
         quiet.starts_with("Otan wins 7 of the 10 seats.") && quiet.ends_with("6 lists missed the threshold.\n"),
         "{quiet}"
     );
-    let printed = saylau(["certify", &majilis, "-o", &out, "--json"]).stdout;
+    let printed = spawn(["certify", &majilis, "-o", &out, "--json"]).stdout;
     assert_eq!(printed.trim_end(), fs::read_to_string(Path::new(&out).join("record.json")).unwrap().trim_end());
-    let verified = |more: &str| saylau(["verify", &out, more]);
+    let verified = |more: &str| spawn(["verify", &out, more]);
     let checks: serde_json::Value = serde_json::from_str(&verified("--json").stdout).unwrap();
     assert!(checks["passed"] == true && checks["checks"][0]["status"] == "passed", "{checks}");
     assert_eq!((verified("-q").code, verified("-q").stdout), (Some(0), String::new()));
@@ -84,8 +83,7 @@ fn output_can_be_quiet_coloured_or_json() {
 
 /// Runs a command line in `folder` and returns its JSON output. Asserts that every file it reports exists.
 fn run_json(line: &str, folder: &Path) -> serde_json::Value {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_saylau"));
-    let run = Run::from(command.args(line.split(' ')).current_dir(folder).env("LC_ALL", "C").output().unwrap());
+    let run = spawn_in(folder, line.split(' '));
     let object: serde_json::Value = serde_json::from_str(&run.stdout)
         .unwrap_or_else(|error| panic!("{line}: {error}\n{}{}", run.stdout, run.stderr));
     for file in object["written"].as_array().into_iter().flatten() {
@@ -137,8 +135,7 @@ fn law_json_has_three_languages_and_parameters() {
 fn default_output_folder_is_new() {
     let scratch = tempfile::tempdir().unwrap();
     let run = |line: &str| {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_saylau"));
-        let run = Run::from(command.args(line.split(' ')).current_dir(scratch.path()).output().unwrap());
+        let run = spawn_in(&scratch, line.split(' '));
         assert_eq!(run.code, Some(0), "{line}: {}", run.stderr);
         run.stdout
     };
@@ -161,9 +158,9 @@ fn unnamed_contest_takes_election_title() {
     let (file, town, out) = (scratch.path().join("town.csv"), scratch.path().join("town"), scratch.path().join("out"));
     fs::write(&file, "Ward,Ann,Bob\nNorth,412,391\nSouth,305,340\n").unwrap();
     let rule = ["--rule", "plurality", "--seats", "1", "--date", "2024-06-09", "--title", "Mayor of the town"];
-    assert_eq!(saylau([Path::new("init"), &file].into_iter().chain(rule.map(Path::new))).code, Some(0));
-    assert_eq!(saylau([Path::new("certify"), &town, Path::new("--out"), &out]).code, Some(0));
-    let verified = saylau([Path::new("verify"), &out]).stdout;
+    assert_eq!(spawn([Path::new("init"), &file].into_iter().chain(rule.map(Path::new))).code, Some(0));
+    assert_eq!(spawn([Path::new("certify"), &town, Path::new("--out"), &out]).code, Some(0));
+    let verified = spawn([Path::new("verify"), &out]).stdout;
     assert!(verified.contains("not by the law of Kazakhstan: Mayor of the town."), "{verified}");
     let page = fs::read_to_string(out.join("report.html")).unwrap();
     assert!(page.contains(r#""id":"contest","title":"Mayor of the town""#), "the list of stations says whose they are");
@@ -174,11 +171,7 @@ fn folder_error_shows_usable_path() {
     let scratch = tempfile::tempdir().unwrap();
     fs::create_dir(scratch.path().join("town")).unwrap();
     fs::write(scratch.path().join("town/election.toml"), "id = \"town\"\ndate = someday\n").unwrap();
-    let run = |more: &[&str]| {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_saylau"));
-        command.args(["certify", "town"]).args(more).env("LC_ALL", "C");
-        Run::from(command.current_dir(scratch.path()).output().unwrap()).stderr
-    };
+    let run = |more: &[&str]| spawn_in(&scratch, [&["certify", "town"], more].concat()).stderr;
     assert!(run(&[]).contains("--> town/election.toml:2:8"), "{}", run(&[]));
     // JSON paths are relative, so they stay valid if the folder moves.
     assert!(run(&["--message-format", "json"]).contains("\"file\":\"election.toml\""));
@@ -190,7 +183,7 @@ fn certify_supports_law_and_party_list_rule() {
     let file = scratch.path().join("lists.csv");
     fs::write(&file, "Station,Red,Blue,Green\n1,30000,20000,14000\n2,23000,4000,9000\n").unwrap();
     let run = |line: &str| {
-        let run = saylau(["tally", file.to_str().unwrap()].into_iter().chain(line.split(' ')));
+        let run = spawn(["tally", file.to_str().unwrap()].into_iter().chain(line.split(' ')));
         assert_eq!(run.code, Some(0), "{}", run.stderr);
         run.stdout
     };
@@ -206,7 +199,7 @@ fn ballot_numbers_can_restart_per_file() {
     let scratch = tempfile::tempdir().unwrap();
     fs::write(scratch.path().join("1.csv"), "ballot,choice\n1,Ann\n2,Ann\n3,Ben\n").unwrap();
     fs::write(scratch.path().join("2.csv"), "ballot,choice\n1,Ben\n2,Ben\n3,Ben\n").unwrap();
-    let counted = saylau([Path::new("tally"), scratch.path()]);
+    let counted = spawn([Path::new("tally"), scratch.path()]);
     assert!(counted.stdout.contains("Ben is 2 votes ahead of Ann."), "{}{}", counted.stdout, counted.stderr);
 }
 
@@ -220,9 +213,9 @@ fn single_file_folder_is_counted_as_file() {
     )
     .unwrap();
     fs::write(scratch.path().join("~$village.xlsx"), "Ann").unwrap();
-    let counted = saylau([Path::new("tally"), scratch.path()]);
+    let counted = spawn([Path::new("tally"), scratch.path()]);
     assert!(counted.stdout.contains("Village Voice is 299 votes ahead of Labour."), "{}", counted.stdout);
-    assert_eq!(counted.stdout, saylau([Path::new("tally"), &file]).stdout);
+    assert_eq!(counted.stdout, spawn([Path::new("tally"), &file]).stdout);
 }
 
 #[test]
@@ -231,9 +224,7 @@ fn totals_are_localised() {
     let file = scratch.path().join("results.csv");
     fs::write(&file, "Участок;Иванов И.И.;Петрова А.А.\n1;412;391\n2;305;340\n3;288;260\n").unwrap();
     let run = |more: &[&str]| {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_saylau"));
-        command.arg("tally").arg(&file).args(more).env("LC_ALL", "ru_RU.UTF-8");
-        Run::from(command.output().unwrap())
+        Run::from(command().arg("tally").arg(&file).args(more).env("LC_ALL", "ru_RU.UTF-8").output().unwrap())
     };
     let russian = run(&[]);
     assert!(
@@ -253,7 +244,7 @@ fn stacked_ward_tables_are_a_question() {
     let wards = "Ward 1 (2 seats),,\nCandidate,Party,Votes\nAlice Hart,Red,612\nBen Cole,Blue,580\n,,\n\
         Ward 2 (1 seat),,\nCandidate,Party,Votes\nDan Booth,Red,702\nEve Stone,Blue,410\n";
     fs::write(&file, wards).unwrap();
-    let run = saylau(["tally", file.to_str().unwrap(), "--missing=zero"]);
+    let run = spawn(["tally", file.to_str().unwrap(), "--missing=zero"]);
     assert!(run.code == Some(2) && run.stderr.contains("wards.csv:6: A second table begins here"), "{}", run.output());
 }
 
@@ -263,7 +254,7 @@ fn registered_voters_and_blank_ballots_are_labelled() {
     let file = scratch.path().join("result.csv");
     let run = |table: &str, more: &[&str]| {
         fs::write(&file, table).unwrap();
-        saylau(["tally", file.to_str().unwrap(), "--lang", "en"].iter().chain(more)).stdout
+        spawn(["tally", file.to_str().unwrap(), "--lang", "en"].iter().chain(more)).stdout
     };
     let blank = run("Candidatura,Votos\nPartido Uno,1204\nPartido Dos,980\nVotos en blanco,42\n", &[]);
     assert!(blank.contains("(of them without a mark)"), "{blank}");
@@ -279,7 +270,7 @@ fn stations_reported_column_is_a_question() {
     let file = scratch.path().join("mayor.csv");
     let table = "Candidate,Party,Votes\nJane Doe,DEM,4700\nJohn Roe,REP,4449\n";
     fs::write(&file, format!("Mayor of Millbrook,,\nPrecincts Reporting: 9 of 12,,\n{table}")).unwrap();
-    let run = saylau(["tally", file.to_str().unwrap(), "--rule=plurality", "--seats=1", "--date=2024-11-05"]);
+    let run = spawn(["tally", file.to_str().unwrap(), "--rule=plurality", "--seats=1", "--date=2024-11-05"]);
     assert!(run.code == Some(2) && run.stderr.contains("mayor.csv:2: A note says"), "{}", run.output());
 }
 
@@ -289,13 +280,13 @@ fn certify_names_winner_and_writes_report() {
     let (file, page) = (scratch.path().join("results.csv"), scratch.path().join("result.html"));
     fs::write(&file, "Ward,Ellen Park,Thomas Wright\nNorth,412,391\nSouth,305,340\nEast,288,260\n").unwrap();
     let rule = ["--rule", "plurality", "--seats", "1", "--date", "2024-06-09", "--lang", "en", "--page"].map(Path::new);
-    let run = |page: &Path| saylau([&[Path::new("tally"), &file], &rule[..], &[page]].concat());
+    let run = |page: &Path| spawn([&[Path::new("tally"), &file], &rule[..], &[page]].concat());
     let output = run(&page);
     assert_eq!(output.code, Some(0), "{}", output.stderr);
     assert!(fs::read_to_string(&page).unwrap().contains("Ellen Park is 14 votes ahead of Thomas Wright; 7 ballots"));
     assert!(output.stdout.contains("Ellen Park is elected."), "{}", output.stdout);
     assert!(fs::read_to_string(&page).unwrap().contains("<title>Ellen Park is elected."));
-    let object = saylau([&[Path::new("tally"), &file, Path::new("--json")], &rule[..], &[&page]].concat());
+    let object = spawn([&[Path::new("tally"), &file, Path::new("--json")], &rule[..], &[&page]].concat());
     let object: serde_json::Value = serde_json::from_str(&object.stdout).unwrap();
     let outcome = &object["results"][0]["determinations"][0]["outcome"];
     assert_eq!((&outcome["elected"], &object["provisional"]), (&serde_json::json!(["Ellen Park"]), &false.into()));
@@ -309,9 +300,9 @@ fn what_if_result_is_never_final() {
     let scratch = tempfile::tempdir().unwrap();
     let (out, what_if) = (certified(scratch.path()), scratch.path().join("what-if"));
     let law = [Path::new("--law"), Path::new("1998")];
-    let run = saylau([[Path::new("certify"), &majilis_2004()], [Path::new("--out"), &what_if], law].concat());
+    let run = spawn([[Path::new("certify"), &majilis_2004()], [Path::new("--out"), &what_if], law].concat());
     assert!(!run.stdout.contains("saylau protocol"), "{}", run.stdout);
-    let run = saylau([Path::new("diff"), &out, &what_if]);
+    let run = spawn([Path::new("diff"), &out, &what_if]);
     let standings: Vec<&str> = run.stdout.lines().filter(|line| line.contains("; version")).collect();
     let what_if = "    Decided by the law of 1998, not by the law of the day of voting; version “1998” of the law";
     assert_eq!(standings, ["    Final count, not signed; version “2004” of the law", what_if], "{}", run.stdout);
@@ -320,9 +311,7 @@ fn what_if_result_is_never_final() {
 #[test]
 fn result_does_not_replace_working_directory() {
     let scratch = tempfile::tempdir().unwrap();
-    let mut command = Command::new(env!("CARGO_BIN_EXE_saylau"));
-    command.args([Path::new("certify"), &majilis_2004(), Path::new("--out"), Path::new(".")]);
-    let run = Run::from(command.current_dir(scratch.path()).output().unwrap());
+    let run = spawn_in(&scratch, [Path::new("certify"), &majilis_2004(), Path::new("--out"), Path::new(".")]);
     assert_eq!(run.code, Some(2));
     assert!(run.stderr.starts_with("error: . is not a valid name for a new folder"), "{}", run.stderr);
     assert_eq!(files(scratch.path()), [] as [std::path::PathBuf; 0]);
@@ -333,9 +322,7 @@ fn suggested_command_runs_verbatim() {
     let scratch = tempfile::tempdir().unwrap();
     let protocols = majilis_2004().join("protocols.csv");
     for (command, from) in [("generate", &majilis_2004()), ("init", &protocols)] {
-        let mut run = Command::new(env!("CARGO_BIN_EXE_saylau"));
-        run.arg(command).arg(from).args(["--out", &format!("my {command}/")]).current_dir(scratch.path());
-        let run = Run::from(run.output().unwrap());
+        let run = spawn_in(&scratch, [command, from.to_str().unwrap(), "--out", &format!("my {command}/")]);
         let next = format!("saylau certify 'my {command}' --out 'my {command}-result'");
         assert!(run.stdout.contains(&next), "{}{}", run.stdout, run.stderr);
     }
@@ -344,10 +331,7 @@ fn suggested_command_runs_verbatim() {
 #[test]
 fn example_is_written_once_and_its_commands_work() {
     let scratch = tempfile::tempdir().unwrap();
-    let typed = |line: &str| {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_saylau"));
-        Run::from(command.args(line.split(' ').skip(1)).current_dir(scratch.path()).output().unwrap())
-    };
+    let typed = |line: &str| spawn_in(&scratch, line.split(' ').skip(1));
     for name in [" president", "", " majilis", " senate", " vote", " procedure"] {
         let example = &format!("saylau example{name}");
         let written = typed(example);
@@ -363,7 +347,7 @@ fn example_is_written_once_and_its_commands_work() {
 #[test]
 fn shell_completions_are_generated() {
     for shell in ["bash", "elvish", "fish", "powershell", "zsh"] {
-        let run = saylau(["completions", shell]);
+        let run = spawn(["completions", shell]);
         assert!(run.code == Some(0) && run.stdout.contains("require-certified"), "{shell}: {}", run.stderr);
     }
 }
@@ -374,8 +358,7 @@ fn wrong_argument_suggests_correct_one() {
     fs::write(scratch.path().join("council.csv"), "station,Ann,Bob\n1,10,20\n2,30,5\n").unwrap();
     certified(scratch.path());
     let check = |line: &str, expected: &str| {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_saylau"));
-        let run = Run::from(command.args(line.split(' ')).current_dir(scratch.path()).output().unwrap());
+        let run = spawn_in(&scratch, line.split(' '));
         assert!(run.code == Some(2) && run.stderr.contains(expected), "{line}: {}", run.stderr);
     };
     check("council.csv", "`saylau tally council.csv`");
@@ -398,7 +381,7 @@ fn wrong_argument_suggests_correct_one() {
 fn ballot_finding_has_location_and_no_empty_figures() {
     let scratch = tempfile::tempdir().unwrap();
     let election = fixtures().join("inputs/a-rehearsal-with-planted-faults");
-    let run = saylau([Path::new("certify"), &election, Path::new("--out"), &scratch.path().join("out")]);
+    let run = spawn([Path::new("certify"), &election, Path::new("--out"), &scratch.path().join("out")]);
     assert_eq!(run.code, Some(3));
     assert!(
         run.stderr.contains("a-rehearsal-with-planted-faults/ballots.csv:953:30: aX is not on the ballot paper"),
@@ -415,12 +398,12 @@ fn uncounted_column_suggests_option() {
     let folder = fixtures().join("inputs/a-column-that-may-be-votes");
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
-    let run = saylau([Path::new("certify"), &folder, Path::new("--out"), &out]);
+    let run = spawn([Path::new("certify"), &folder, Path::new("--out"), &out]);
     assert_eq!(run.code, Some(3), "{}", run.stdout);
     assert!(run.stderr.contains("Nothing under Centre, Left is counted."), "{}", run.stderr);
     let advice = run.stderr.split_once("--column ").unwrap().1.split(';').next().unwrap();
     let town = folder.join("town.csv");
-    let counted = saylau(["tally", town.to_str().unwrap(), "--column", advice]);
+    let counted = spawn(["tally", town.to_str().unwrap(), "--column", advice]);
     for (name, votes) in [("Centre", "1,441"), ("Left", "510"), ("Free voters", "1,221"), ("Greens", "107")] {
         let line = counted.stdout.lines().find(|line| line.ends_with(name)).unwrap_or_default();
         assert!(line.split_whitespace().next() == Some(votes), "{name}: {}{}", counted.stdout, counted.stderr);
@@ -433,7 +416,7 @@ fn oversized_proof_is_not_truncated() {
     let scratch = tempfile::tempdir().unwrap();
     let proof = scratch.path().join("proof.json");
     fs::write(&proof, vec![b' '; (16 << 20) + 1]).unwrap();
-    let run = saylau([Path::new("verify"), &proof, Path::new("--root"), Path::new("00")]);
+    let run = spawn([Path::new("verify"), &proof, Path::new("--root"), Path::new("00")]);
     assert_eq!(run.code, Some(2), "{}", run.stdout);
     assert!(run.stderr.contains("is larger than 16777216 bytes"), "{}", run.stderr);
 }
@@ -464,23 +447,23 @@ fn every_subcommand_help_has_example() {
         "completions",
     ];
     for subcommand in subcommands {
-        let run = saylau([subcommand, "--help"]);
+        let run = spawn([subcommand, "--help"]);
         assert_eq!(run.code, Some(0));
         assert!(run.stdout.contains(&format!("saylau {subcommand} ")), "{}", run.stdout);
         let (example, shared) = (run.stdout.find("Example"), run.stdout.find("Global options"));
         assert!(example.is_some() && example < shared, "{}", run.stdout);
     }
-    assert_eq!(saylau(["no-such-subcommand"]).code, Some(2));
+    assert_eq!(spawn(["no-such-subcommand"]).code, Some(2));
 }
 
 #[test]
 fn help_starts_with_three_main_tasks() {
-    let help = saylau(["--help"]).stdout;
+    let help = spawn(["--help"]).stdout;
     let top = help.split("Usage:").next().unwrap();
     let commands: Vec<_> = top.lines().filter_map(|line| line.strip_prefix("  saylau ")?.split(' ').next()).collect();
     assert_eq!(commands, ["tally", "certify", "bench"], "{help}");
     for (job, command) in [("import", "saylau tally"), ("report", "saylau certify"), ("benchmark", "'bench'")] {
-        let run = saylau([job]);
+        let run = spawn([job]);
         assert!(
             run.code == Some(2) && run.stderr.contains(command) && !run.stderr.contains("export"),
             "{}",
@@ -496,7 +479,7 @@ fn bar_is_alias_of_threshold() {
     fs::write(&file, "party,votes\nReds,600\nBlues,300\nGreens,100\n").unwrap();
     let seats = |option: &str| {
         let rule = ["--date=2024-06-09", "--rule=party-list", "--seats=10", "--method=d-hondt", option];
-        saylau(["tally", file.to_str().unwrap()].into_iter().chain(rule)).stdout
+        spawn(["tally", file.to_str().unwrap()].into_iter().chain(rule)).stdout
     };
     assert!(seats("--threshold=10").contains("Reds wins 6 of the 10 seats"), "{}", seats("--threshold=10"));
     assert!(seats("--threshold=11").contains("Reds wins 7 of the 10 seats"), "{}", seats("--threshold=11"));
@@ -515,12 +498,12 @@ fn modified_output_is_detected() {
             let mut changed = whole.clone();
             changed[at] ^= 1;
             fs::write(&file, &changed).unwrap();
-            let run = saylau([Path::new("verify"), &out]);
+            let run = spawn([Path::new("verify"), &out]);
             assert_eq!(run.code, Some(1), "byte {at} of {}:\n{}{}", file.display(), run.stdout, run.stderr);
         }
         fs::write(&file, &whole).unwrap();
     }
-    assert_eq!(saylau([Path::new("verify"), &out]).code, Some(0));
+    assert_eq!(spawn([Path::new("verify"), &out]).code, Some(0));
 }
 
 #[test]
@@ -530,12 +513,12 @@ fn missing_or_extra_output_is_detected() {
     for file in files(&out) {
         let whole = fs::read(&file).unwrap();
         fs::remove_file(&file).unwrap();
-        let run = saylau([Path::new("verify"), &out]);
+        let run = spawn([Path::new("verify"), &out]);
         assert_ne!(run.code, Some(0), "{} is gone and nobody noticed", file.display());
         fs::write(&file, whole).unwrap();
     }
     fs::write(out.join("added.txt"), "?").unwrap();
-    assert_eq!(saylau([Path::new("verify"), &out]).code, Some(1));
+    assert_eq!(spawn([Path::new("verify"), &out]).code, Some(1));
 }
 
 #[test]
@@ -553,12 +536,12 @@ fn modified_input_is_detected() {
             let mut changed = whole.clone();
             changed[at] ^= 1;
             fs::write(&file, &changed).unwrap();
-            let run = saylau([Path::new("verify"), &out, Path::new("--inputs"), &inputs]);
+            let run = spawn([Path::new("verify"), &out, Path::new("--inputs"), &inputs]);
             assert_eq!(run.code, Some(1), "byte {at} of {}:\n{}{}", file.display(), run.stdout, run.stderr);
         }
         fs::write(&file, &whole).unwrap();
     }
-    assert_eq!(saylau([Path::new("verify"), &out, Path::new("--inputs"), &inputs]).code, Some(0));
+    assert_eq!(spawn([Path::new("verify"), &out, Path::new("--inputs"), &inputs]).code, Some(0));
 }
 
 #[test]
@@ -567,7 +550,7 @@ fn unrelated_folder_is_not_overwritten() {
     let precious = scratch.path().join("precious");
     fs::create_dir(&precious).unwrap();
     fs::write(precious.join("letter.txt"), "dear commission").unwrap();
-    let run = saylau([Path::new("certify"), &majilis_2004(), Path::new("--out"), &precious]);
+    let run = spawn([Path::new("certify"), &majilis_2004(), Path::new("--out"), &precious]);
     assert_eq!(run.code, Some(2), "{}", run.stderr);
     assert_eq!(fs::read_to_string(precious.join("letter.txt")).unwrap(), "dear commission");
     assert_eq!(files(&precious).len(), 1);
@@ -599,10 +582,10 @@ fn control_characters_in_names_are_escaped() {
     let scratch = tempfile::tempdir().unwrap();
     let ballots = scratch.path().join("ballots.csv");
     fs::write(&ballots, "station,choice\n17,a\u{1b}[2Jb\n17,c,\u{1b}[1A\n18,d\u{202e}e\n").unwrap();
-    let run = saylau([Path::new("tally"), &ballots]);
+    let run = spawn([Path::new("tally"), &ballots]);
     assert!(run.code == Some(3) && !run.stderr.contains('\u{1b}'), "{}", run.stderr);
     fs::write(&ballots, "station,choice\n17,a\u{1b}[2Jb\n18,d\u{202e}e\n").unwrap();
-    let run = saylau([Path::new("tally"), &ballots]);
+    let run = spawn([Path::new("tally"), &ballots]);
     assert_eq!(run.code, Some(0), "{}", run.stderr);
     assert!(run.stdout.contains("a<U+001B>[2Jb") && run.stdout.contains("d<U+202E>e"), "{}", run.stdout);
     assert!(!run.stdout.contains('\u{1b}') && !run.stderr.contains('\u{1b}'), "{}", run.stderr);
@@ -634,9 +617,9 @@ station = "station"
     let table = "station,\"=HYPERLINK(\"\"http://x\"\",\"\"y\"\")\",+b,-note\n=1+1,5,6,1\n@SUM(A1),7,x,1\n-3,7,8,9,10\na,7,8,@x\n";
     fs::write(election.join("election.toml"), toml).unwrap();
     fs::write(election.join("=p.csv"), table).unwrap();
-    let run = saylau([Path::new("certify"), &election, Path::new("--provisional"), Path::new("--out"), &out]);
+    let run = spawn([Path::new("certify"), &election, Path::new("--provisional"), Path::new("--out"), &out]);
     assert_eq!(run.code, Some(0), "{}", run.stderr);
-    let tally = saylau([Path::new("tally"), &election.join("=p.csv"), Path::new("--format"), Path::new("csv")]);
+    let tally = spawn([Path::new("tally"), &election.join("=p.csv"), Path::new("--format"), Path::new("csv")]);
     fs::write(out.join("tally.csv"), tally.stdout).unwrap();
     let tables = files(&out).into_iter().filter(|file| file.extension().is_some_and(|ending| ending == "csv"));
     let mut names = 0;
@@ -655,14 +638,8 @@ fn other_law_edition_changes_outcome() {
     // On all ballots in the boxes, the base before 2004, the AIST list stands at 6.87 % and gets no seat.
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
-    let run = saylau([
-        Path::new("certify"),
-        &majilis_2004(),
-        Path::new("--law"),
-        Path::new("1998"),
-        Path::new("--out"),
-        &out,
-    ]);
+    let run =
+        spawn([Path::new("certify"), &majilis_2004(), Path::new("--law"), Path::new("1998"), Path::new("--out"), &out]);
     assert_eq!(run.code, Some(0), "{}", run.stderr);
     let record: serde_json::Value = serde_json::from_slice(&fs::read(out.join("record.json")).unwrap()).unwrap();
     let seats = record["results"][0]["determinations"][0]["outcome"]["seats"].as_array().unwrap();
@@ -676,7 +653,7 @@ fn pdf_protocol_is_written_or_install_hint_is_shown() {
     let out = certified(scratch.path());
     let before = files(&out);
     let pdf = scratch.path().join("pdf-protocol.pdf");
-    let protocol = |pdf: &Path| saylau([Path::new("protocol"), &out, Path::new("--pdf"), pdf]);
+    let protocol = |pdf: &Path| spawn([Path::new("protocol"), &out, Path::new("--pdf"), pdf]);
     let run = protocol(&pdf);
     if cfg!(feature = "pdf") {
         assert_eq!(run.code, Some(0), "{}", run.stderr);
@@ -700,7 +677,7 @@ fn pdf_protocol_is_written_or_install_hint_is_shown() {
 fn export_lists_files_and_rejects_altered_result() {
     let scratch = tempfile::tempdir().unwrap();
     let (result, out) = (certified(scratch.path()), scratch.path().join("export"));
-    let export = || saylau([Path::new("export"), &result, Path::new("--out"), &out]);
+    let export = || spawn([Path::new("export"), &result, Path::new("--out"), &out]);
     let run = export();
     assert_eq!(run.code, Some(0), "{}", run.stderr);
     let listed: Vec<PathBuf> = run.stdout.lines().map(PathBuf::from).collect();
@@ -721,8 +698,8 @@ fn export_reports_votes_allowed_and_lost() {
     let scratch = tempfile::tempdir().unwrap();
     let (result, out) = (scratch.path().join("result"), scratch.path().join("export"));
     let election = fixtures().join("inputs/two-votes-a-voter-on-ballots");
-    assert_eq!(saylau([Path::new("certify"), &election, Path::new("--out"), &result]).code, Some(0));
-    assert_eq!(saylau([Path::new("export"), &result, Path::new("--out"), &out]).code, Some(0));
+    assert_eq!(spawn([Path::new("certify"), &election, Path::new("--out"), &result]).code, Some(0));
+    assert_eq!(spawn([Path::new("export"), &result, Path::new("--out"), &out]).code, Some(0));
     let report: serde_json::Value =
         serde_json::from_str(&fs::read_to_string(out.join("election-results.json")).unwrap()).unwrap();
     let contest = &report["Election"][0]["Contest"][0];
@@ -735,15 +712,9 @@ fn export_reports_votes_allowed_and_lost() {
 fn unknown_edition_or_article_lists_valid_ones() {
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
-    let run = saylau([
-        Path::new("certify"),
-        &majilis_2004(),
-        Path::new("--law"),
-        Path::new("1812"),
-        Path::new("--out"),
-        &out,
-    ]);
+    let run =
+        spawn([Path::new("certify"), &majilis_2004(), Path::new("--law"), Path::new("1812"), Path::new("--out"), &out]);
     assert_eq!(run.code, Some(2));
     assert!(run.stderr.contains("1998"), "{}", run.stderr);
-    assert_eq!(saylau(["law", "999(9)"]).code, Some(2));
+    assert_eq!(spawn(["law", "999(9)"]).code, Some(2));
 }

@@ -1,10 +1,10 @@
 //! A closed pipe ends the output, and changes neither what a command does nor its exit code.
 
 use std::io;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 use super::Workdir;
-use crate::program::Run;
+use crate::program::{Run, command};
 
 const PLURALITY: &str = "--rule plurality --seats 1 --date 2024-06-09";
 const VOTES: &str = "station,Ash,Elm\n1,300,280\n2,250,260\n";
@@ -15,8 +15,8 @@ fn closed_pipe() -> Stdio {
 }
 
 fn run(dir: &Workdir, line: &str, stderr: Stdio) -> Run {
-    let mut program = Command::new(env!("CARGO_BIN_EXE_saylau"));
-    program.env("LC_ALL", "C").current_dir(dir.path()).args(line.split_whitespace());
+    let mut program = command();
+    program.current_dir(dir.path()).args(line.split_whitespace());
     program.stdout(closed_pipe()).stderr(stderr).output().unwrap().into()
 }
 

@@ -3,7 +3,7 @@
 use std::fs;
 
 use super::Workdir;
-use crate::program::fixtures;
+use crate::program::{command, fixtures};
 
 const PRESIDENT: &str = "president/ballots.csv --kind president --date 1999-01-10 --commission members.csv";
 
@@ -154,7 +154,7 @@ fn passphrase_protected_key_signs() {
     for (typed, code) in [("wrong", 2), ("open sesame", 0)] {
         let asks = dir.save("asks", format!("#!/bin/sh\necho {typed}\n")).path().join("asks");
         fs::set_permissions(&asks, fs::Permissions::from_mode(0o700)).unwrap();
-        let mut sign = Command::new(env!("CARGO_BIN_EXE_saylau"));
+        let mut sign = command();
         sign.args(["sign", "out", "--key", "locked"])
             .current_dir(dir.path())
             .env("SSH_ASKPASS", asks)

@@ -5,6 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau::{Date, Election, ElectionResult, Input, Kind, Rule};
 use serde_json::Value;
 
+use crate::program::stride;
+
 /// A linear congruential generator, so that every run tests the same elections.
 struct Random(u64);
 
@@ -82,7 +84,7 @@ fn file(
 fn file_order_does_not_affect_result() {
     let people = [["Ash", "Elm", "Oak"], ["Fir", "Yew", "Pine"], ["Birch", "Larch", "Maple"]];
     let parties = ["River", "Hill", "Steppe", "Lake"];
-    for seed in 0..12 {
+    for seed in (0..12).step_by(stride(5)) {
         let (mut random, mut sums, mut files) = (Random(seed), BTreeMap::new(), Vec::new());
         let (date, are_ballots) = (Date::new(2004, 9, 19).unwrap(), seed % 2 == 1);
         let election = match seed % 3 {

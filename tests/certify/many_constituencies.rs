@@ -9,7 +9,7 @@ use saylau_record::results_csv;
 use saylau_record::signers::commission_sha256;
 
 use super::Workdir;
-use crate::verify::second_program::script;
+use crate::node::script;
 
 const RULE: &str = "--rule plurality --seats 1 --date 2024-06-09";
 const SEED: &str = "--seed 314159265358979323846264";
@@ -34,7 +34,7 @@ fn certified(constituencies: u64) -> Workdir {
 
 #[track_caller]
 fn assert_verifies_in_browser(folders: &[&Path]) {
-    let Some((mut command, _)) = script("verify.mjs") else { return };
+    let Some(mut command) = script("verify.mjs") else { return };
     let output = command.args(folders).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
 }

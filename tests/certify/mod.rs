@@ -46,11 +46,10 @@ mod whole_election;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
 use serde_json::Value;
 
-use crate::program::Run;
+use crate::program::{Run, saylau_in};
 
 /// A constituency's votes by name, its kind of outcome, and the seats of each winner or runoff candidate.
 type Outcome = (BTreeMap<String, u64>, String, BTreeMap<String, u64>);
@@ -76,9 +75,7 @@ impl Workdir {
 
     /// Runs `line`, split at whitespace, followed by the unsplit arguments `more`.
     fn run(&self, line: &str, more: &[&str]) -> Run {
-        let mut program = Command::new(env!("CARGO_BIN_EXE_saylau"));
-        program.env("LC_ALL", "C").current_dir(self.path()).args(line.split_whitespace()).args(more);
-        program.output().unwrap().into()
+        saylau_in(self.path(), line.split_whitespace().chain(more.iter().copied()))
     }
 
     /// Certifies into `out` and returns the outcomes.

@@ -7,6 +7,7 @@ use std::process::{Child, Command, Stdio};
 use rustix::pty::{OpenptFlags, grantpt, ioctl_tiocgptpeer, openpt, unlockpt};
 
 use super::Workdir;
+use crate::program::EXECUTABLE;
 
 /// Ballots with two spellings of a name.
 const BALLOTS: &str = "ballot,choice\n1,Ann O'Hart\n2,Ann O'Hart\n3,Ann O'Hart\n4,Ann O'Hartt\n5,Bo Cole\n6,Bo Cole\n";
@@ -26,7 +27,7 @@ impl Terminal {
         unlockpt(&screen).unwrap();
         let stream = || Stdio::from(ioctl_tiocgptpeer(&screen, flags).unwrap());
         let program = Command::new("sh")
-            .args(["-c", &format!("saylau() {{ \"$0\" \"$@\"; }}; {command}"), env!("CARGO_BIN_EXE_saylau")])
+            .args(["-c", &format!("saylau() {{ \"$0\" \"$@\"; }}; {command}"), EXECUTABLE])
             .current_dir(dir.path())
             .env("LC_ALL", "C")
             .stdin(stream())

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 
 use super::{Workdir, outcome};
+use crate::program::stride;
 
 const REGIONS: [&str; 3] = ["Akmola", "Aktobe", "Atyrau"];
 const PEOPLE: [&str; 9] = ["Abenov", "Bekova", "Chen", "Dauletov", "Esenova", "Fomin", "Galiev", "Hasenova", "Iskakov"];
@@ -83,7 +84,7 @@ type File<'b> = (&'b [Ballot], &'b str);
 #[test]
 fn totals_and_ballots_give_same_outcomes() {
     let (nation, local) = (|_| &PEOPLE[..3], |region: usize| &PEOPLE[3 * region..3 * region + 3]);
-    for (seed, lead) in [(1, 45), (2, 60)] {
+    for (seed, lead) in [(1, 45), (2, 60)].into_iter().step_by(stride(2)) {
         let mut seeded = Rng(seed);
         let (people, lists) = (seeded.ballots(lead, nation), seeded.ballots(lead, |_| &PARTIES));
         let (deputies, answers) = (seeded.ballots(lead, local), seeded.ballots(lead - 12, |_| &["Yes", "No"]));

@@ -1,4 +1,4 @@
-//! Files that change while they are read: what is counted is what is digested.
+//! Files that change while they are read. The bytes that are counted must be the bytes that are hashed.
 
 use std::fs::{self, File};
 use std::io::{Seek, SeekFrom, Write};
@@ -11,7 +11,7 @@ use std::time::{Duration, Instant};
 use saylau_record::digest::sha256;
 use serde_json::Value;
 
-use crate::program::{Run, saylau};
+use crate::program::{Run, spawn};
 
 const ELECTION: &str = r#"id = "changing"
 date = 2004-09-19
@@ -34,34 +34,34 @@ choice = "choice"
 "#;
 
 fn certify(folder: &Path, out: &Path) -> Run {
-    saylau([Path::new("certify"), folder, Path::new("--provisional"), Path::new("--out"), out])
+    spawn([Path::new("certify"), folder, Path::new("--provisional"), Path::new("--out"), out])
 }
 
-/// Longer than the program needs for files as small as these.
+/// An upper bound on the time that the program takes for these files.
 const RUN: Duration = Duration::from_millis(400);
 
-/// Does something to a file while something else is done: many times, then nothing for as long as a run of the program takes, and again.
-fn meanwhile<T>(change: impl Fn() + Sync, work: impl FnOnce() -> T) -> T {
+/// Calls `work` while another thread alternates between calling `change` repeatedly and pausing for [`RUN`].
+fn while_changing<T>(change: impl Fn() + Sync, work: impl FnOnce() -> T) -> T {
     let done = AtomicBool::new(false);
     thread::scope(|scope| {
         scope.spawn(|| {
             while !done.load(Ordering::Relaxed) {
-                let begun = Instant::now();
-                while begun.elapsed() < RUN && !done.load(Ordering::Relaxed) {
+                let start = Instant::now();
+                while start.elapsed() < RUN && !done.load(Ordering::Relaxed) {
                     change();
                 }
                 thread::sleep(RUN);
             }
         });
-        // A test that falls must end too.
+        // Stop the other thread even if `work` panics.
         let result = catch_unwind(AssertUnwindSafe(work));
         done.store(true, Ordering::Relaxed);
         result.unwrap_or_else(|panic| resume_unwind(panic))
     })
 }
 
-/// The file as the record has it: its digest and its length.
-fn of_record(out: &Path) -> (String, usize, Value) {
+/// Returns the digest and size of `ballots.csv`, and the sums, from a record.
+fn read_record(out: &Path) -> (String, usize, Value) {
     let record: Value = serde_json::from_slice(&fs::read(out.join("record.json")).unwrap()).unwrap();
     let sources = record["sources"].as_array().unwrap();
     let source = sources.iter().find(|source| source["path"] == "ballots.csv").unwrap();
@@ -70,8 +70,8 @@ fn of_record(out: &Path) -> (String, usize, Value) {
 }
 
 #[test]
-fn the_columns_of_one_file_are_never_those_of_another() {
-    // The same rows under two headers: all of them for `a`, or all for `b`.
+fn header_and_rows_come_from_same_file() {
+    // The same rows count for `a` under one header and for `b` under the other.
     let rows = "1,a,b\n".repeat(1000);
     let texts = ["station,choice,note\n", "station,note,choice\n"].map(|header| format!("{header}{rows}"));
     let digests = texts.each_ref().map(|text| sha256(text.as_bytes()));
@@ -89,11 +89,11 @@ fn the_columns_of_one_file_are_never_those_of_another() {
     };
     exchange();
     let (mut certified, mut tallied) = (0, 0);
-    meanwhile(exchange, || {
+    while_changing(exchange, || {
         for _ in 0..15 {
             let run = certify(&folder, &out);
             if run.code == Some(0) {
-                let (sha256, _, sums) = of_record(&out);
+                let (sha256, _, sums) = read_record(&out);
                 let which = digests.iter().position(|digest| *digest == sha256).unwrap();
                 let votes = &sums[0]["constituencies"]["nation"]["votes"];
                 assert_eq!(votes[which], 1000, "{sums}");
@@ -101,7 +101,7 @@ fn the_columns_of_one_file_are_never_those_of_another() {
             } else {
                 assert!(run.code == Some(2) && run.stderr.contains("the file changed"), "{}", run.stderr);
             }
-            let run = saylau([Path::new("tally"), &ballots, Path::new("--format"), Path::new("json")]);
+            let run = spawn([Path::new("tally"), &ballots, Path::new("--format"), Path::new("json")]);
             if run.code == Some(0) {
                 let counted: Value = serde_json::from_str(&run.stdout).unwrap();
                 let sha256 = counted["sources"][0]["sha256"].as_str().unwrap();
@@ -117,11 +117,11 @@ fn the_columns_of_one_file_are_never_those_of_another() {
     assert!(certified > 0 && tallied > 0, "{certified} {tallied}");
 }
 
-/// Linux keeps a file in pages of this length, or a power of two shorter.
+/// A multiple of every page size that Linux uses for files.
 const PAGE: usize = 1 << 21;
 
 #[test]
-fn of_a_file_that_grows_and_shrinks_what_was_read_is_counted() {
+fn resized_file_is_counted_as_read() {
     let note = "x".repeat(34);
     let three = format!("{note},17,a\n{note},1734,b\n{note},1734,b\n");
     let text = format!("note,station,choice\n{}", three.repeat(20_000));
@@ -134,16 +134,16 @@ fn of_a_file_that_grows_and_shrinks_what_was_read_is_counted() {
     let [folder, again] = &folders;
     let ballots = folder.join("ballots.csv");
     fs::write(&ballots, &text).unwrap();
-    // At any time the file holds the first bytes of the text, now more of them and now fewer.
+    // The file always holds a prefix of the text.
     let change = || {
         let mut file = File::options().write(true).open(&ballots).unwrap();
-        // Between pages: a system may hand out zeros for the end of a page that is cut off while somebody reads it.
+        // Truncate at a page boundary, because a concurrent read of a partly truncated page may return zeros.
         file.set_len(PAGE as u64).unwrap();
         file.seek(SeekFrom::End(0)).unwrap();
         text.as_bytes()[PAGE..].chunks(10_000).for_each(|part| file.write_all(part).unwrap());
     };
     let mut lengths = Vec::new();
-    meanwhile(change, || {
+    while_changing(change, || {
         for _ in 0..10 {
             let out = scratch.path().join("out");
             let run = certify(folder, &out);
@@ -152,12 +152,12 @@ fn of_a_file_that_grows_and_shrinks_what_was_read_is_counted() {
                 assert!(run.code == Some(2) && is_named, "{}", run.stderr);
                 continue;
             }
-            let (digest, length, sums) = of_record(&out);
+            let (digest, length, sums) = read_record(&out);
             assert_eq!(digest, sha256(&text.as_bytes()[..length]));
             fs::write(again.join("ballots.csv"), &text[..length]).unwrap();
             let quiet = scratch.path().join("quiet");
             assert_eq!(certify(again, &quiet).code, Some(0));
-            assert_eq!(of_record(&quiet), (digest, length, sums));
+            assert_eq!(read_record(&quiet), (digest, length, sums));
             lengths.push(length);
         }
     });

@@ -1,4 +1,4 @@
-//! Long files, which are copied for the election's folder while they are counted.
+//! Large files, which are copied into the election folder while they are counted.
 
 use std::fmt::Write;
 use std::fs;
@@ -10,15 +10,15 @@ use std::time::Instant;
 
 use tempfile::TempDir;
 
-use crate::killed::there_is_strace;
-use crate::program::Run;
-use crate::work::files;
+use crate::has_strace;
+use crate::program::{EXECUTABLE, Run};
+use crate::scenario::files;
 
 const CERTIFY: &str = "certify votes.csv --rule plurality --seats 1 --date 2024-06-09 --out new/town";
 const COPY: &str = "new/town-election/votes.csv";
 const NAMES: [&str; 3] = ["Ann Hill", "Bo Lake", "Cy Moor"];
 
-/// A folder with a private file of more than 2 MiB. In its rows, `@` stands for the long name of a station.
+/// Returns a folder with a private file of more than 2 MiB. `@` in a row expands to a long station name.
 fn folder(header: &str, row: impl Fn(usize) -> String) -> TempDir {
     let (mut text, hall) = (format!("{header}\n"), "Hall by the Northern Harbour ".repeat(6));
     (0..12_000).for_each(|number| writeln!(text, "{}", row(number).replace('@', &hall)).unwrap());
@@ -34,24 +34,24 @@ fn ballots() -> TempDir {
     folder("ballot,station,choice", |row| format!("{row},@{},{}", row / 700, NAMES[row % 7 % 3]))
 }
 
-/// The command, run by the words `before` it.
-fn certify(folder: &Path, before: &[&str]) -> Command {
+/// Returns the `certify` command, wrapped in the command `wrapper`.
+fn certify(folder: &Path, wrapper: &[&str]) -> Command {
     let mut command = Command::new("env");
-    command.arg("LC_ALL=C").args(before).arg(env!("CARGO_BIN_EXE_saylau")).args(CERTIFY.split(' ')).current_dir(folder);
+    command.arg("LC_ALL=C").args(wrapper).arg(EXECUTABLE).args(CERTIFY.split(' ')).current_dir(folder);
     command
 }
 
-fn assert_copied(folder: &Path, before: &[&str]) {
-    let run = Run::from(certify(folder, before).output().unwrap());
-    assert_eq!(run.code, Some(0), "{before:?}: {}", run.stderr);
-    assert!(fs::read(folder.join(COPY)).unwrap() == fs::read(folder.join("votes.csv")).unwrap(), "{before:?}");
+fn assert_copied(folder: &Path, wrapper: &[&str]) {
+    let run = Run::from(certify(folder, wrapper).output().unwrap());
+    assert_eq!(run.code, Some(0), "{wrapper:?}: {}", run.stderr);
+    assert!(fs::read(folder.join(COPY)).unwrap() == fs::read(folder.join("votes.csv")).unwrap(), "{wrapper:?}");
     let copy = folder.join(COPY).metadata().unwrap();
     assert_eq!((copy.mode() & 0o777, copy.nlink()), (0o600, 1));
     assert_eq!([folder, &folder.join("new")].map(|folder| fs::read_dir(folder).unwrap().count()), [2, 2]);
 }
 
 #[test]
-fn ballots_weights_and_totals_are_copied_as_they_are_counted() {
+fn inputs_are_copied_during_count() {
     let weights =
         folder("station,choice,weight", |row| format!("@{},{},{}", row / 700, NAMES[row % 7 % 3], 1 + row % 9));
     let totals = folder("station,candidate,votes", |row| {
@@ -60,23 +60,22 @@ fn ballots_weights_and_totals_are_copied_as_they_are_counted() {
     let log = tempfile::NamedTempFile::new().unwrap();
     let strace = ["strace", "-f", "--seccomp-bpf", "-o", log.path().to_str().unwrap(), "-e", "trace=linkat,ioctl"];
     for folder in [ballots(), weights, totals] {
-        assert_copied(folder.path(), if there_is_strace() { &strace } else { &[] });
+        assert_copied(folder.path(), if has_strace() { &strace } else { &[] });
         let calls = fs::read_to_string(log.path()).unwrap();
         let is_early = |call: &str| (call.contains("votes.csv") || call.contains("FICLONE")) && call.ends_with("= 0");
-        assert!(!there_is_strace() || calls.lines().any(is_early), "{calls}");
+        assert!(!has_strace() || calls.lines().any(is_early), "{calls}");
     }
 }
 
 #[test]
-fn a_copy_that_lacks_a_block_or_gets_no_name_is_made_again() {
-    for fault in ["inject=pwrite64:error=EIO:when=2", "inject=linkat:error=EXDEV"].iter().filter(|_| there_is_strace())
-    {
+fn failed_copy_is_retried() {
+    for fault in ["inject=pwrite64:error=EIO:when=2", "inject=linkat:error=EXDEV"].iter().filter(|_| has_strace()) {
         assert_copied(ballots().path(), &["strace", "-f", "-o", "/dev/null", "-e", fault]);
     }
 }
 
 #[test]
-fn a_run_that_stops_in_the_middle_of_its_copy_leaves_nothing() {
+fn aborted_copy_leaves_no_files() {
     let folder = ballots();
     for (script, code) in
         [(r#"trap "" XFSZ; ulimit -f 2000; exec "$@""#, Some(2)), (r#"ulimit -c 0; ulimit -f 2000; exec "$@""#, None)]
@@ -88,14 +87,14 @@ fn a_run_that_stops_in_the_middle_of_its_copy_leaves_nothing() {
 }
 
 #[test]
-fn a_killed_run_leaves_a_whole_copy_or_none() {
-    let (folder, begun) = (ballots(), Instant::now());
+fn killed_run_leaves_complete_copy_or_none() {
+    let (folder, start) = (ballots(), Instant::now());
     assert_copied(folder.path(), &[]);
-    let (lasts, original) = (begun.elapsed(), fs::read(folder.path().join("votes.csv")).unwrap());
+    let (duration, original) = (start.elapsed(), fs::read(folder.path().join("votes.csv")).unwrap());
     for time in 0..12 {
         let _ = fs::remove_dir_all(folder.path().join("new"));
         let mut run = certify(folder.path(), &[]).stdout(Stdio::null()).stderr(Stdio::null()).spawn().unwrap();
-        sleep(lasts * time / 10);
+        sleep(duration * time / 10);
         run.kill().unwrap();
         run.wait().unwrap();
         let left = files(folder.path());

@@ -3,16 +3,17 @@
 use std::fs;
 use std::process::Command;
 
-use crate::killed::there_is_strace;
+use crate::has_strace;
+use crate::program::EXECUTABLE;
 
 #[test]
-fn a_page_and_a_draft_in_an_existing_folder_are_flushed() {
-    for command in ["tally a.csv --page page.html", "init a.csv --out there"].iter().filter(|_| there_is_strace()) {
+fn page_and_draft_are_flushed() {
+    for command in ["tally a.csv --page page.html", "init a.csv --out there"].iter().filter(|_| has_strace()) {
         let folder = tempfile::tempdir().unwrap();
         fs::create_dir(folder.path().join("there")).unwrap();
         fs::write(folder.path().join("a.csv"), "candidate,votes\nFir,60\nYew,41\n").unwrap();
         let mut strace = Command::new("strace");
-        strace.args(["-f", "-o", "calls", "-e", "trace=fsync,/^rename", env!("CARGO_BIN_EXE_saylau")]);
+        strace.args(["-f", "-o", "calls", "-e", "trace=fsync,/^rename", EXECUTABLE]);
         strace.args(command.split(' ')).args(["--rule=majority", "--date=2024-06-09"]).current_dir(&folder);
         assert!(strace.output().unwrap().status.success(), "{command}");
         let calls = fs::read_to_string(folder.path().join("calls")).unwrap();

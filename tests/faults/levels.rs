@@ -1,11 +1,12 @@
-//! Recounts travel through districts and regions to the nation, in seeded sequences with trials and interruptions.
+//! Random sequences of recounts that pass from districts through regions to the nation, with trial runs and
+//! interruptions.
 
 use std::fs;
 
 use serde_json::Value;
 
-use crate::history::{Dice, FAULTS, Office};
-use crate::killed::there_is_strace;
+use crate::history::{FAULTS, Rng, Workdir};
+use crate::{all_faults, has_strace};
 
 const DISTRICTS: [&str; 4] = ["A", "B", "C", "D"];
 const REGIONS: [&str; 2] = ["North", "South"];
@@ -15,31 +16,31 @@ const NATION: &str = "nation";
 const CAST: [u64; 4] = [200, 200, 200, 201];
 
 /// Signs the `number`th result of a commission with `inputs` added to its folder, perhaps after an interrupted run.
-fn sign_next(office: &Office, dice: &mut Dice, (name, number): (&str, &mut usize), inputs: &str) {
+fn sign_next(dir: &Workdir, rng: &mut Rng, (name, number): (&str, &mut usize), inputs: &str) {
     let (former, out) = (format!("{name}{number}"), format!("{name}{}", *number + 1));
     *number += 1;
     let line = format!("certify {name}0-election {inputs} --out {out}");
-    if dice.below(3) == 0 && there_is_strace() {
-        office.is_interrupted(&line, "rename", FAULTS[dice.below(2)], 1 + dice.below(4));
-        office.does(&format!("verify {former} --inputs {name}0-election"));
+    if rng.below(3) == 0 && has_strace() {
+        dir.interrupt(&line, "rename", FAULTS[rng.below(2)], 1 + rng.below(4));
+        dir.run_ok(&format!("verify {former} --inputs {name}0-election"));
     }
-    office.does(&format!("{line} --key aigul"));
-    office.does(&format!("verify {out} --former {former} --inputs {name}0-election"));
+    dir.run_ok(&format!("{line} --key aigul"));
+    dir.run_ok(&format!("verify {out} --former {former} --inputs {name}0-election"));
 }
 
-/// Returns an office in which all seven commissions have signed a first result. Ash has 101 votes in each district.
-fn first_results() -> Office {
-    let office = Office::new();
-    let members = fs::read_to_string(office.at("members.csv")).unwrap();
+/// Returns a folder in which all seven commissions have signed a first result. Ash has 101 votes in each district.
+fn first_results() -> Workdir {
+    let dir = Workdir::new();
+    let members = fs::read_to_string(dir.path("members.csv")).unwrap();
     let publish = |file: &str, parts: &[&str]| {
         let rows: Vec<_> = parts.iter().map(|part| format!("{part},{}\n", members.lines().nth(1).unwrap())).collect();
-        office.save(file, &format!("part,name,role,key\n{}", rows.concat()));
+        dir.save(file, &format!("part,name,role,key\n{}", rows.concat()));
     };
     let sign = |name: &str, line: &str| {
-        office.does(&format!("certify {line} --commission members.csv --key aigul --out {name}0"));
+        dir.run_ok(&format!("certify {line} --commission members.csv --key aigul --out {name}0"));
     };
     for (at, part) in DISTRICTS.iter().enumerate() {
-        office.save("votes.csv", &format!("station,invalid,Ash,Elm\n{},0,101,{}\n", at + 1, CAST[at] - 101));
+        dir.save("votes.csv", &format!("station,invalid,Ash,Elm\n{},0,101,{}\n", at + 1, CAST[at] - 101));
         sign(part, &format!("votes.csv --kind president --date 2005-12-04 --part {part}"));
     }
     for (region, parts) in REGIONS.iter().zip(DISTRICTS.chunks(2)) {
@@ -48,7 +49,7 @@ fn first_results() -> Office {
     }
     publish("lower.csv", &REGIONS);
     sign(NATION, "North0 South0 --lower-commissions lower.csv");
-    office
+    dir
 }
 
 fn winner(ash: [u64; 4]) -> &'static str {
@@ -56,43 +57,43 @@ fn winner(ash: [u64; 4]) -> &'static str {
 }
 
 #[test]
-fn each_protocol_names_every_change_of_outcome_against_the_result_that_it_replaces() {
-    let seeds = if std::env::var("SAYLAU_FAULTS").is_ok_and(|which| which == "all") { 20 } else { 2 };
+fn protocol_reports_outcome_changes_since_replaced_result() {
+    let seeds = if all_faults() { 20 } else { 2 };
     let mut seen = [false; 2];
     for seed in 0..seeds {
-        let (office, mut dice, mut ash) = (first_results(), Dice(seed), [101_u64; 4]);
+        let (dir, mut rng, mut ash) = (first_results(), Rng(seed), [101_u64; 4]);
         let (mut districts, mut regions, mut nation, mut acts) = ([0; 4], [0; 2], 0, Vec::new());
         for _ in 0..4 {
-            let (before, region) = (winner(ash), dice.below(2));
+            let (before, region) = (winner(ash), rng.below(2));
             // The nation may see only the last of two results of a region, and a region the last of two recounts.
-            for _ in 0..=dice.below(2) {
-                let at = 2 * region + dice.below(2);
+            for _ in 0..=rng.below(2) {
+                let at = 2 * region + rng.below(2);
                 let part = DISTRICTS[at];
-                for _ in 0..=dice.below(2) {
-                    let (old, step, act) = (ash[at], 1 + dice.below(6) as u64, format!("act-{}-", acts.len()));
+                for _ in 0..=rng.below(2) {
+                    let (old, step, act) = (ash[at], 1 + rng.below(6) as u64, format!("act-{}-", acts.len()));
                     ash[at] = if winner(ash) == "Ash" { old - step } else { old + step };
                     let rows = [("Ash", old, ash[at]), ("Elm", CAST[at] - old, CAST[at] - ash[at])];
                     let rows =
                         rows.map(|(name, old, new)| format!("2005-12-06,Chair,{act},{},{name},{old},{new}\n", at + 1));
                     let header = "date,author,reason,station,figure,old,new\n";
-                    if dice.below(3) == 0 {
-                        office.save("recount.csv", &format!("{header}{}", rows[0]));
-                        office.does(&format!("certify {part}0-election --corrections recount.csv --out trials/{act}"));
+                    if rng.below(3) == 0 {
+                        dir.save("recount.csv", &format!("{header}{}", rows[0]));
+                        dir.run_ok(&format!("certify {part}0-election --corrections recount.csv --out trials/{act}"));
                     }
-                    office.save("recount.csv", &format!("{header}{}", rows.concat()));
-                    sign_next(&office, &mut dice, (part, &mut districts[at]), "--corrections recount.csv");
+                    dir.save("recount.csv", &format!("{header}{}", rows.concat()));
+                    sign_next(&dir, &mut rng, (part, &mut districts[at]), "--corrections recount.csv");
                     acts.push(format!("{} / {part}: Chair, 6 December 2005. Reason: {act}", REGIONS[region]));
                 }
                 let last = format!("{part}{}", districts[at]);
-                sign_next(&office, &mut dice, (REGIONS[region], &mut regions[region]), &last);
+                sign_next(&dir, &mut rng, (REGIONS[region], &mut regions[region]), &last);
             }
             let last = format!("{}{}", REGIONS[region], regions[region]);
-            sign_next(&office, &mut dice, (NATION, &mut nation), &last);
+            sign_next(&dir, &mut rng, (NATION, &mut nation), &last);
 
-            let record: Value = serde_json::from_slice(&office.record(&format!("{NATION}{nation}"))).unwrap();
+            let record: Value = serde_json::from_slice(&dir.record(&format!("{NATION}{nation}"))).unwrap();
             assert_eq!(record["results"][0]["determinations"][0]["outcome"]["elected"][0], winner(ash), "seed {seed}");
-            office.does(&format!("protocol {NATION}{nation} --lang en --out {nation}.html"));
-            let protocol = fs::read_to_string(office.at(&format!("{nation}.html"))).unwrap().replace('\u{a0}', " ");
+            dir.run_ok(&format!("protocol {NATION}{nation} --lang en --out {nation}.html"));
+            let protocol = fs::read_to_string(dir.path(&format!("{nation}.html"))).unwrap().replace('\u{a0}', " ");
             let is_changed = before != winner(ash);
             assert_eq!(protocol.contains(&format!("The outcome has changed. It was: {before} is elected")), is_changed);
             assert_eq!(protocol.contains("No outcome differs from that of the replaced result."), !is_changed);

@@ -1,27 +1,34 @@
-//! Runs that are killed, hindered, overtaken, or fed with files that change: afterwards there is the old result or the new one, each of
-//! them whole.
+//! Fault injection. Runs are killed, starved of resources, raced against each other or given files that change.
+//! Afterwards either the old result or the complete new one must exist.
+//!
+//! `cargo test` skips this target unless it is named: `cargo test --test faults`.
 
-// In a test an unwrap that fails is a failed test.
-#![allow(clippy::unwrap_used)]
+#![cfg(unix)]
+#![allow(clippy::unwrap_used, reason = "a failed unwrap is a failed test")]
 
+mod changing;
+mod concurrent;
+mod copies;
+mod flushed;
+mod history;
+mod killed;
+mod levels;
+mod limits;
 #[path = "../program.rs"]
 mod program;
+mod scenario;
 
-#[cfg(unix)]
-mod at_once;
-#[cfg(unix)]
-mod changing;
-#[cfg(unix)]
-mod copies;
-#[cfg(unix)]
-mod flushed;
-#[cfg(unix)]
-mod hindered;
-#[cfg(unix)]
-mod history;
-#[cfg(unix)]
-mod killed;
-#[cfg(unix)]
-mod levels;
-#[cfg(unix)]
-mod work;
+/// Returns `true` if `SAYLAU_FAULTS=all` requests every command, system call and seed.
+fn all_faults() -> bool {
+    std::env::var("SAYLAU_FAULTS").is_ok_and(|value| value == "all")
+}
+
+/// Returns `true` if `strace` is installed and allowed to trace.
+fn has_strace() -> bool {
+    let output = std::process::Command::new("strace").args(["-o", "/dev/null", "true"]).output();
+    let works = output.is_ok_and(|output| output.status.success());
+    if !works {
+        eprintln!("NOT TESTED: injecting faults into system calls needs strace and permission to trace");
+    }
+    works
+}

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use serde_json::Value;
 
-use crate::program::{Run, fixtures, saylau};
+use crate::program::{Run, fixtures, is_exhaustive, saylau, stride};
 
 const RULE: [&str; 3] = ["--date=2024-06-09", "--rule=plurality", "--seats=1"];
 
@@ -71,7 +71,7 @@ fn sorted(figures: impl Iterator<Item = u64>) -> Vec<u64> {
 #[test]
 fn tally_inspect_and_certify_agree() {
     let mut counted = 0;
-    for table in tables() {
+    for table in tables().into_iter().step_by(stride(9)) {
         let (scratch, file) = (tempfile::tempdir().unwrap(), table.to_str().unwrap());
         let out = scratch.path().join("result");
         let (tally, inspect) = (saylau(["tally", file, "--json"]), saylau(["inspect", file, "--json"]));
@@ -98,7 +98,7 @@ fn tally_inspect_and_certify_agree() {
         assert_eq!(certified(&out), tallied(&tally), "{file}");
         counted += 1;
     }
-    assert!(counted > 50, "{counted}");
+    assert!(counted > if is_exhaustive() { 50 } else { 0 }, "{counted}");
 }
 
 #[test]
@@ -119,8 +119,9 @@ fn every_stated_role_is_obeyed_or_rejected() {
         "invalid",
     ];
     for text in [RACES, PROTOCOLS] {
-        for (column, role) in
-            (1..=text.lines().next().unwrap().split(',').count()).flat_map(|column| roles.map(|role| (column, role)))
+        for (column, role) in (1..=text.lines().next().unwrap().split(',').count())
+            .flat_map(|column| roles.map(|role| (column, role)))
+            .step_by(stride(3))
         {
             let given = format!("{role}={column}");
             let inspected = &json(&run_on("t.csv", text, "inspect", &["--json", "--column", &given]))[0];

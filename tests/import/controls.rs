@@ -3,6 +3,7 @@
 use saylau::{Date, Input, Kind, Language};
 
 use super::election::{Election, PRESIDENT, SENATE, workbook};
+use crate::program::stride;
 
 const NAMES: [&str; 4] = ["Ash", "Elm", "Oak", "invalid"];
 
@@ -55,13 +56,13 @@ fn dropped_duplicated_or_truncated_input_is_never_miscounted() {
         state = state.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1_442_695_040_888_963_407);
         usize::try_from(state >> 40).unwrap() % bound
     };
-    for (shape, as_sheets) in (0..5).flat_map(|shape| [(shape, false), (shape, true)]) {
+    for (shape, as_sheets) in (0..5).flat_map(|shape| [(shape, false), (shape, true)]).step_by(stride(3)) {
         let votes = [(); 6].map(|()| [20, 12, 4, 1].map(|least| least + below(least + 1)));
         let sums = [0, 1, 2, 3].map(|name| votes.iter().map(|votes| votes[name]).sum::<usize>());
         let right: Vec<u64> = sums[..3].iter().map(|sum| *sum as u64).collect();
         let whole: Vec<_> = votes.chunks(2).enumerate().map(|(at, votes)| part(shape, at, votes)).collect();
         assert_eq!(certified(&whole, as_sheets, sums).map_err(|error| error.to_string()), Ok(right.clone()), "{shape}");
-        for damage in 0..18 {
+        for damage in 0..18 / stride(3) {
             let (mut parts, at) = (whole.clone(), below(3));
             let row = 1 + below(parts[at].len() - 1);
             match damage % 6 {

@@ -8,7 +8,7 @@ use saylau::{Date, Election, Input, Kind, Language, Reading};
 use serde::Deserialize;
 
 use super::election::workbook;
-use crate::program::fixtures;
+use crate::program::{fixtures, stride};
 
 /// At least this many cases are counted, so that stopping on every input does not pass.
 const MIN_COUNTED: usize = 1_000;
@@ -103,13 +103,14 @@ fn count_all(cases: &[Case]) -> Vec<(&Case, Votes)> {
 
 #[test]
 fn every_layout_gives_the_right_votes_or_stops() {
-    let themes = fs::read_dir(fixtures().join("layouts")).unwrap();
-    let cases: Vec<Case> = themes.flat_map(|theme| read_cases(&theme.unwrap().path())).collect();
+    let (themes, stride) = (fs::read_dir(fixtures().join("layouts")).unwrap(), stride(11));
+    let cases: Vec<Case> =
+        themes.flat_map(|theme| read_cases(&theme.unwrap().path()).into_iter().step_by(stride)).collect();
     let counted = count_all(&cases);
     println!("{} cases: {} counted, {} stopped", cases.len(), counted.len(), cases.len() - counted.len());
 
     let wrong = counted.iter().filter(|(case, votes)| case.votes.as_ref() != Some(votes));
     let wrong: Vec<_> = wrong.map(|(case, votes)| case.describe(votes)).collect();
     assert!(wrong.is_empty(), "{}\n{} cases are counted wrongly", wrong.join("\n"), wrong.len());
-    assert!(counted.len() >= MIN_COUNTED, "only {} cases are counted", counted.len());
+    assert!(counted.len() >= MIN_COUNTED / stride, "only {} cases are counted", counted.len());
 }

@@ -4,11 +4,10 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::io::{Cursor, Write};
 use std::ops::Range;
-use std::process::Command;
 
 use tempfile::TempDir;
 
-use crate::program::Run;
+use crate::program::{Run, saylau_in};
 
 pub(super) const PRESIDENT: [&str; 2] = ["--kind=president", "--date=1999-01-10"];
 pub(super) const LISTS: [&str; 2] = ["--kind=majilis-list", "--date=1999-10-10"];
@@ -57,9 +56,7 @@ impl Election {
 
     /// Runs a command in the folder.
     pub(super) fn run(&self, command: &str) -> Run {
-        let mut program = Command::new(env!("CARGO_BIN_EXE_saylau"));
-        program.current_dir(&self.folder).env("LC_ALL", "C").args(command.split(' '));
-        Run::from(program.output().unwrap())
+        saylau_in(&self.folder, command.split(' '))
     }
 
     /// Asserts that a command succeeds and prints `text`.
@@ -80,9 +77,8 @@ impl Election {
         let arguments = self.arguments.iter().filter(|argument| !is_replaced(argument));
         let scratch = tempfile::tempdir().unwrap();
         let out = scratch.path().join("result");
-        let mut program = Command::new(env!("CARGO_BIN_EXE_saylau"));
-        program.current_dir(&self.folder).env("LC_ALL", "C").arg("certify").args(arguments).args(more);
-        let run = Run::from(program.arg("--out").arg(&out).output().unwrap());
+        let arguments = ["certify"].into_iter().chain(arguments.map(String::as_str)).chain(more.iter().copied());
+        let run = saylau_in(&self.folder, arguments.chain(["--out", out.to_str().unwrap()]));
         let mut sums: BTreeMap<String, u64> = BTreeMap::new();
         if let Ok(mut results) = csv::Reader::from_path(out.join("results.csv")) {
             let headers = results.headers().unwrap().clone();

@@ -12,6 +12,8 @@ use saylau_job::Purpose;
 use saylau_tally::finding::Severity;
 use saylau_tally::text::Language;
 
+use crate::program::stride;
+
 const NAMES: [&str; 3] = ["Ann Ashworth", "Ben Beechcroft", "Cem Colebrook"];
 
 /// Exceeds the sample of rows from which column roles are inferred.
@@ -236,7 +238,7 @@ fn failures(shape: Shape) -> Vec<String> {
         *right.entry(ballot.choice.to_lowercase()).or_default() += 1;
     }
     let mut exceptions = Vec::new();
-    for fault in Fault::ALL {
+    for fault in Fault::ALL.into_iter().cycle().skip(shape as usize).take(Fault::ALL.len()).step_by(stride(6)) {
         for at_end in
             [false, true].into_iter().filter(|at_end| shape.shows(fault) && !(*at_end && fault == Fault::None))
         {

@@ -3,12 +3,12 @@
 use std::fs;
 use std::io::{Cursor, Write};
 use std::path::Path;
-use std::process::{Command, Stdio};
+use std::process::Stdio;
 
 use tempfile::TempDir;
 use zip::write::SimpleFileOptions;
 
-use crate::program::Run;
+use crate::program::{Run, command, saylau_in};
 
 const PLURALITY: &str = "--rule=plurality --seats=1 --date=2024-06-09";
 
@@ -24,9 +24,9 @@ impl Folder {
         self
     }
 
-    fn run(&self, line: &str, input: &[u8]) -> Run {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_saylau"));
-        command.current_dir(&self.0).env("LC_ALL", "C").args(line.split(' '));
+    fn pipe(&self, line: &str, input: &[u8]) -> Run {
+        let mut command = command();
+        command.current_dir(&self.0).args(line.split(' '));
         let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
         child.stdin.take().unwrap().write_all(input).unwrap();
         Run::from(child.wait_with_output().unwrap())
@@ -34,7 +34,7 @@ impl Folder {
 
     #[track_caller]
     fn expect_exit(&self, line: &str, code: i32, text: &str) {
-        let run = self.run(line, b"");
+        let run = saylau_in(&self.0, line.split(' '));
         assert!(run.code == Some(code) && run.output().contains(text), "{:?}: {}", run.code, run.output());
     }
 
@@ -167,7 +167,7 @@ fn array_of_records_is_a_table() {
 #[test]
 fn certify_stores_piped_input() {
     let folder = Folder(tempfile::tempdir().unwrap());
-    let run = folder.run(&format!("certify - --out=out {PLURALITY}"), b"candidate,votes\nAsh,30\nElm,20\n");
+    let run = folder.pipe(&format!("certify - --out=out {PLURALITY}"), b"candidate,votes\nAsh,30\nElm,20\n");
     assert!(run.code == Some(0) && run.stdout.contains("Ash is elected"), "{}", run.output());
     folder.expect_exit("verify out --inputs=out-election", 0, "");
 }

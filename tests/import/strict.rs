@@ -4,6 +4,7 @@ use std::fmt::Write;
 use std::fs;
 
 use super::election::{CLUB, Election, PRESIDENT, RANKED, numbered};
+use crate::program::stride;
 
 #[test]
 fn documented_headers_are_accepted() {
@@ -100,7 +101,7 @@ fn figures(seed: u64) -> [[u64; 3]; 6] {
 fn figures_never_change_stated_roles() {
     for is_wide in [true, false] {
         let mut sources = Vec::new();
-        for seed in 0..15 {
+        for seed in (0..15).step_by(stride(4)) {
             let mut table = format!("station,voters,{}\n", if is_wide { "Ash,Elm,Fir" } else { "candidate,count" });
             for ([ash, elm, fir], station) in figures(seed).into_iter().zip(1..) {
                 let place = format!("{station},9000");

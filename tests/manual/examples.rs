@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
-use crate::program::{fixtures, saylau};
+use crate::program::{EXECUTABLE, fixtures, saylau};
 
 /// Runs all examples of a page in one new folder.
 fn run_examples(page: &str) {
@@ -72,7 +72,7 @@ pub(super) fn is_installed(program: &str) -> bool {
 
 /// Returns `PATH` with the program's directory in front.
 pub(super) fn path() -> OsString {
-    let program = PathBuf::from(env!("CARGO_BIN_EXE_saylau"));
+    let program = PathBuf::from(EXECUTABLE);
     let others = env::var_os("PATH").unwrap();
     env::join_paths([program.parent().unwrap().to_owned()].into_iter().chain(env::split_paths(&others))).unwrap()
 }

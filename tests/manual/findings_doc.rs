@@ -6,7 +6,7 @@ use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::program::{fixtures, saylau};
+use crate::program::{fixtures, is_exhaustive, saylau};
 use serde_json::Value;
 
 const HEAD: &str = "\
@@ -123,6 +123,9 @@ fn severities() -> BTreeMap<String, String> {
     let mut found = BTreeMap::from(mild.map(|(code, severity)| (code.to_owned(), severity.to_owned())));
     for part in ["inputs", "oddities", "bad", "votes"] {
         for folder in sorted(&fixtures().join(part)) {
+            if !is_exhaustive() && !may_add_codes(&folder, &found) {
+                continue;
+            }
             let name = format!("fixtures/{part}/{}", folder.file_name().unwrap().to_str().unwrap());
             let out = scratch.path().join("out");
             let _ = fs::remove_dir_all(&out);
@@ -141,6 +144,15 @@ fn severities() -> BTreeMap<String, String> {
         }
     }
     found
+}
+
+/// Returns `false` if the `expected.toml` of a fixture shows that it gives only findings that are already `known`.
+fn may_add_codes(folder: &Path, known: &BTreeMap<String, String>) -> bool {
+    let Ok(text) = fs::read_to_string(folder.join("expected.toml")) else { return true };
+    let expected: Value = toml::from_str(&text).unwrap();
+    let lists_all = (expected["exit"] == 0 || expected["provisional"] == true) && expected["other_findings"] != true;
+    let mut codes = expected["finding"].as_array().into_iter().flatten().map(|finding| finding["code"].as_str());
+    folder.join("vote.toml").is_file() || !lists_all || codes.any(|code| !known.contains_key(code.unwrap()))
 }
 
 fn sorted(folder: &Path) -> Vec<PathBuf> {

@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use super::examples::{is_installed, path};
-use crate::program::saylau;
+use crate::program::{is_exhaustive, saylau};
 
 /// Returns the names of all commands, from the program's help.
 pub(super) fn commands() -> Vec<String> {
@@ -25,7 +25,9 @@ fn every_short_help_fits_in_forty_lines() {
 
 #[test]
 fn every_example_runs_in_an_empty_folder() {
-    for command in commands() {
+    // These two write hundreds of thousands of ballots.
+    let is_slow = |command: &str| matches!(command, "bench" | "generate");
+    for command in commands().into_iter().filter(|command| is_exhaustive() || !is_slow(command)) {
         let help = saylau([&command, "--help"]).stdout;
         let examples = help.lines().skip_while(|line| *line != "Examples:").skip(1);
         let lines = examples.take_while(|line| line.is_empty() || line.starts_with("  "));

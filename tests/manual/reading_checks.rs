@@ -6,12 +6,11 @@ use std::collections::BTreeSet;
 use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 use saylau_ingest::checks::Check;
 use serde_json::Value;
 
-use crate::program::{Run, fixtures};
+use crate::program::{Run, fixtures, saylau_in};
 
 const MAX_CODES: usize = 30;
 
@@ -39,9 +38,7 @@ fn names_in(folder: &Path) -> BTreeSet<String> {
 
 /// Runs the example of a check with further options.
 fn run(check: Check, options: &[&str]) -> Run {
-    let mut program = Command::new(env!("CARGO_BIN_EXE_saylau"));
-    program.current_dir(folder(check)).env("LC_ALL", "C").args(command(check).split_whitespace().skip(1));
-    Run::from(program.args(options).output().unwrap())
+    saylau_in(folder(check), command(check).split_whitespace().skip(1).chain(options.iter().copied()))
 }
 
 /// Returns the questions of an example, as `--message-format json` prints them.

@@ -3,13 +3,12 @@
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
-use std::process::Command;
 
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
 use crate::fit::misfit;
-use crate::program::{Run, fixtures};
+use crate::program::{Run, fixtures, saylau_in};
 
 const SEED: &str = "271828182845904523536028";
 
@@ -17,8 +16,7 @@ const SEED: &str = "271828182845904523536028";
 fn run_in(line: &str, folder: &Path) -> Run {
     let fixtures = fixtures().display().to_string();
     let words = line.split_whitespace().skip(1).map(|word| word.replacen("fixtures", &fixtures, 1));
-    let mut program = Command::new(env!("CARGO_BIN_EXE_saylau"));
-    program.env("LC_ALL", "C").current_dir(folder).args(words).output().unwrap().into()
+    saylau_in(folder, words)
 }
 
 fn schema() -> Value {

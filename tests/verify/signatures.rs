@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-use crate::program::{Run, fixtures, saylau};
+use crate::program::{Run, command, fixtures, saylau};
 use serde_json::json;
 use tempfile::TempDir;
 
@@ -440,14 +440,8 @@ fn unusable_key_is_rejected_with_hint() {
         assert_eq!(run.code, Some(2), "{}", file.display());
         assert!(run.stderr.starts_with("error: "), "{}", run.stderr);
     }
-    let mut without_openssh = Command::new(env!("CARGO_BIN_EXE_saylau"));
-    without_openssh
-        .env("LC_ALL", "C")
-        .env("PATH", scratch.path())
-        .arg("sign")
-        .arg(&out)
-        .arg("--key")
-        .arg(key("locked"));
+    let mut without_openssh = command();
+    without_openssh.env("PATH", scratch.path()).arg("sign").arg(&out).arg("--key").arg(key("locked"));
     let locked = Run::from(without_openssh.output().unwrap());
     assert_eq!(locked.code, Some(2));
     assert!(locked.stderr.contains("install OpenSSH"), "{}", locked.stderr);

@@ -13,7 +13,7 @@ use saylau_tally::text::Language;
 
 use crate::exit::Failure;
 use crate::messages::MessageFormat;
-use crate::output::Colour;
+use crate::output::{Colour, is_captured};
 use crate::{
     absences, audit, bench, calendar, certify, completions, composition, diff, eligibility, example, export, generate,
     init, inspect, law, limits, page, procedure, protocol, prove, sign, succession, tally, verify, vote,
@@ -126,14 +126,14 @@ pub(crate) enum Lang {
 
 impl Lang {
     /// Returns the language of the first of `LC_ALL`, `LC_MESSAGES` and `LANG` that is set, falling back to the Windows
-    /// locale. Unsupported languages map to English.
+    /// locale. Unsupported languages map to English, as does any locale while the output is captured.
     pub(crate) fn from_locale() -> Self {
         let non_empty_var = |name| std::env::var(name).ok().filter(|value| !value.is_empty());
         let locale = ["LC_ALL", "LC_MESSAGES", "LANG"].into_iter().find_map(non_empty_var);
         #[cfg(windows)]
         let locale = locale.or_else(sys_locale::get_locale);
         // A locale name looks like `kk_KZ.UTF-8` or `kk-KZ`.
-        match locale.unwrap_or_default().split(['_', '.', '@', '-']).next() {
+        match locale.filter(|_| !is_captured()).unwrap_or_default().split(['_', '.', '@', '-']).next() {
             Some("kk") => Self::Kk,
             Some("ru") => Self::Ru,
             _ => Self::En,

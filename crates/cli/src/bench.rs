@@ -7,7 +7,7 @@ pub(crate) mod sample;
 mod scanner;
 
 use std::fs::File;
-use std::io::{self, BufWriter, IsTerminal, Write};
+use std::io::{self, BufWriter, Write};
 use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 
@@ -185,7 +185,7 @@ fn temp_folder() -> Result<Staging, saylau_record::error::Error> {
 
 /// Prints a status message if stderr is a terminal and `--quiet` is not set.
 fn print_status(status: &str) -> io::Result<()> {
-    if io::stderr().is_terminal() && !quiet() { writeln!(stderr(), "{status}…") } else { Ok(()) }
+    if stderr().is_terminal() && !quiet() { writeln!(stderr(), "{status}…") } else { Ok(()) }
 }
 
 #[cfg(test)]

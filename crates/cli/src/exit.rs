@@ -13,7 +13,7 @@ use saylau_tally::text::Language;
 use serde_json::{Value, json};
 
 use crate::messages::{error_json, failure_findings};
-use crate::output::{print, print_json, quiet, use_colour};
+use crate::output::{print, print_json, quiet, stderr, use_colour};
 use crate::reading::questions_json;
 
 /// The exit status of a command.
@@ -81,7 +81,7 @@ impl Exit {
 /// Formats a failure as text: first the findings that may have caused it, then the error with its source line.
 pub(crate) fn failure_text(failure: &Failure, language: Language) -> String {
     let error = match failure.cause().downcast_ref::<InputError>() {
-        Some(error) => error.render_in(use_colour(&io::stderr()), language),
+        Some(error) => error.render_in(use_colour(stderr()), language),
         None => msg!("error-prefix", message = failure.message()).get(language).to_owned(),
     };
     failure_findings(failure, language).0 + &error

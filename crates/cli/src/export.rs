@@ -1,6 +1,6 @@
 //! `saylau export`: converts a result to standard formats.
 
-use std::io::{self, Write as _};
+use std::io::Write as _;
 use std::path::PathBuf;
 
 use jiff::Timestamp;
@@ -11,7 +11,7 @@ use crate::arguments::unused_sibling_path;
 use crate::exit::{Exit, Failure, report_written_files};
 use crate::language_of_locale;
 use crate::messages::MessageFormat;
-use crate::output::eprint;
+use crate::output::{eprint, stderr};
 
 const EXAMPLE: &str = "\
 Examples:
@@ -50,7 +50,7 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
             MessageFormat::Text => eprint(&format!("{warning}\n"))?,
             MessageFormat::Json => {
                 let line = json!({ "code": "runoff-date-missing", "severity": "warning", "message": warning });
-                writeln!(io::stderr(), "{line}")?;
+                writeln!(stderr(), "{line}")?;
             }
         }
     }

@@ -92,6 +92,14 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
     prompt::run_with_answers(&arguments.into_iter().collect::<Vec<_>>(), attempt).into()
 }
 
+/// Runs the program as if its output were piped and its locale English. Returns the exit code, stdout and stderr.
+///
+/// This lets tests share one process, so `arguments` must not contain an option that applies to the whole process:
+/// `--quiet`, `--color`, `--max-bytes` or `--threads`.
+pub fn run_captured(arguments: &[OsString]) -> (i32, [Vec<u8>; 2]) {
+    output::capture(|| attempt(arguments).exit as i32)
+}
+
 /// Runs the command once, and prints its result or its error.
 fn attempt(arguments: &[OsString]) -> Attempt {
     let wants_json = option_values(arguments, "--message-format").any(|format| format == "json");
@@ -116,7 +124,7 @@ fn attempt(arguments: &[OsString]) -> Attempt {
                 return Attempt { exit, language: Language::English, questions: Vec::new() };
             }
             // If stderr is closed, there is nowhere to report the error.
-            let _ = error.print();
+            let _ = if output::is_captured() { output::eprint(&error.to_string()) } else { error.print() };
             return Attempt { exit, language: Language::English, questions: Vec::new() };
         }
     };

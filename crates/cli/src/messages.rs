@@ -286,6 +286,6 @@ impl<'a> Excerpts<'a> {
             _ => (label, Some(row)),
         };
         let finding = Finding { place: Some(Place { file, ..place.clone() }), ..message.finding.clone() };
-        Some(render_finding(&finding, &label, row, (&message.expected, help), use_colour(&io::stderr()), language))
+        Some(render_finding(&finding, &label, row, (&message.expected, help), use_colour(stderr()), language))
     }
 }

@@ -1,5 +1,6 @@
 //! Global output settings (`--quiet` and `--color`) and printing helpers.
 
+use std::cell::RefCell;
 use std::io::{self, IsTerminal, Write};
 use std::sync::OnceLock;
 
@@ -11,6 +12,11 @@ use terminal_size::{Height, Width, terminal_size_of};
 use crate::wrap::wrap;
 
 static SETTINGS: OnceLock<(bool, Colour)> = OnceLock::new();
+
+thread_local! {
+    /// The stdout and stderr of this thread, while they are captured.
+    static CAPTURED: RefCell<Option<[Vec<u8>; 2]>> = const { RefCell::new(None) };
+}
 
 /// When to colour output and errors.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
@@ -45,7 +51,7 @@ pub(crate) fn quiet() -> bool {
 }
 
 /// Returns `true` if output to `stream` should be coloured.
-pub(crate) fn use_colour(stream: &impl IsTerminal) -> bool {
+pub(crate) fn use_colour(stream: Stream) -> bool {
     match SETTINGS.get().map_or_default(|(_, colour)| *colour) {
         Colour::Auto => stream.is_terminal() && std::env::var_os("NO_COLOR").is_none_or(|value| value.is_empty()),
         Colour::Always => true,
@@ -56,16 +62,50 @@ pub(crate) fn use_colour(stream: &impl IsTerminal) -> bool {
 /// A standard stream that discards its output once the reader has closed the pipe.
 ///
 /// The command then runs to its end, so `saylau verify result | head -1` has the exit code of `saylau verify result`.
-pub(crate) struct Stream<W>(W);
+#[derive(Clone, Copy)]
+pub(crate) enum Stream {
+    Stdout,
+    Stderr,
+}
 
-impl<W: Write> Write for Stream<W> {
+impl Stream {
+    /// Returns `true` if the stream writes to a terminal.
+    pub(crate) fn is_terminal(self) -> bool {
+        !is_captured()
+            && match self {
+                Self::Stdout => io::stdout().is_terminal(),
+                Self::Stderr => io::stderr().is_terminal(),
+            }
+    }
+
+    fn with_writer<T>(self, write: impl FnOnce(&mut dyn Write) -> T) -> T {
+        CAPTURED.with_borrow_mut(|captured| match (captured, self) {
+            (Some(buffers), _) => write(&mut buffers[self as usize]),
+            (None, Self::Stdout) => write(&mut io::stdout()),
+            (None, Self::Stderr) => write(&mut io::stderr()),
+        })
+    }
+}
+
+impl Write for Stream {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
-        ignore_broken_pipe(self.0.write(bytes), bytes.len())
+        ignore_broken_pipe(self.with_writer(|writer| writer.write(bytes)), bytes.len())
     }
 
     fn flush(&mut self) -> io::Result<()> {
-        ignore_broken_pipe(self.0.flush(), ())
+        ignore_broken_pipe(self.with_writer(|writer| writer.flush()), ())
     }
+}
+
+/// Calls `run`, and returns its result with the stdout and stderr that it wrote on this thread.
+pub(crate) fn capture<T>(run: impl FnOnce() -> T) -> (T, [Vec<u8>; 2]) {
+    CAPTURED.set(Some(Default::default()));
+    (run(), CAPTURED.take().unwrap_or_default())
+}
+
+/// Returns `true` within [`capture`].
+pub(crate) fn is_captured() -> bool {
+    CAPTURED.with_borrow(Option::is_some)
 }
 
 fn ignore_broken_pipe<T>(result: io::Result<T>, fallback: T) -> io::Result<T> {
@@ -76,13 +116,13 @@ fn ignore_broken_pipe<T>(result: io::Result<T>, fallback: T) -> io::Result<T> {
 }
 
 /// Returns standard output. Commands write to this rather than to [`io::stdout`].
-pub(crate) fn stdout() -> Stream<io::Stdout> {
-    Stream(io::stdout())
+pub(crate) fn stdout() -> Stream {
+    Stream::Stdout
 }
 
 /// Returns standard error. Commands write to this rather than to [`io::stderr`].
-pub(crate) fn stderr() -> Stream<io::Stderr> {
-    Stream(io::stderr())
+pub(crate) fn stderr() -> Stream {
+    Stream::Stderr
 }
 
 /// Prints text to stdout, wrapping prose to the width of the terminal, if there is one.
@@ -105,8 +145,8 @@ pub(crate) fn print_json_or(is_json: bool, value: &impl Serialize, render: impl 
     if is_json { print_json(value) } else { print(&render()) }
 }
 
-fn write_wrapped(mut stream: impl Write, size: Option<(Width, Height)>, text: &str) -> io::Result<()> {
-    match size {
+fn write_wrapped(mut stream: Stream, size: Option<(Width, Height)>, text: &str) -> io::Result<()> {
+    match size.filter(|_| stream.is_terminal()) {
         Some((Width(columns), _)) => stream.write_all(wrap(text, columns.into()).as_bytes()),
         None => stream.write_all(text.as_bytes()),
     }
@@ -114,7 +154,7 @@ fn write_wrapped(mut stream: impl Write, size: Option<(Width, Height)>, text: &s
 
 /// Formats a result: the headline and, unless `--quiet` is given, the figures and the rows.
 pub(crate) fn result_text(Summary { mut headline, figures, rows, .. }: Summary) -> String {
-    if let Some(first) = headline.first_mut().filter(|_| use_colour(&io::stdout())) {
+    if let Some(first) = headline.first_mut().filter(|_| use_colour(stdout())) {
         *first = format!("\u{1b}[1m{first}\u{1b}[0m");
     }
     let rest = figures.into_iter().chain([rows.lines()]).filter(|_| !quiet());

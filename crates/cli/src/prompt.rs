@@ -16,7 +16,7 @@ use saylau_tally::text::{Language, visible};
 use crate::advice::shell_join;
 use crate::arguments::command_line;
 use crate::exit::Exit;
-use crate::output::{eprint, stderr};
+use crate::output::{eprint, stderr, stdout};
 
 /// The outcome of running a command once.
 pub(crate) struct Attempt {
@@ -48,7 +48,7 @@ pub(crate) fn run_with_answers(typed: &[OsString], attempt: fn(&[OsString]) -> A
 /// Asks the questions that options can answer, and adds the answers to `arguments`. Returns `true` if there were any
 /// and all were answered.
 fn ask_all(questions: &[Question], arguments: &mut Vec<OsString>, language: Language) -> io::Result<bool> {
-    let is_terminal = io::stdin().is_terminal() && io::stdout().is_terminal() && io::stderr().is_terminal();
+    let is_terminal = io::stdin().is_terminal() && stdout().is_terminal() && stderr().is_terminal();
     if questions.is_empty() || !is_terminal || arguments.iter().any(is_stream) {
         return Ok(false);
     }

@@ -77,14 +77,10 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let to_sign = ToSign::read(&arguments.result)?;
     let mut summary = render_to_sign(&to_sign, lang);
     // With `--json`, prompt on stderr so that stdout contains only JSON.
-    let (mut out, can_prompt): (Box<dyn Write>, bool) = if arguments.json {
-        (Box::new(stderr()), io::stderr().is_terminal())
-    } else {
-        (Box::new(stdout()), io::stdout().is_terminal())
-    };
+    let mut out = if arguments.json { stderr() } else { stdout() };
     match &arguments.digest {
         Some(digest) => to_sign.is_what_was_looked_at(digest)?,
-        None if io::stdin().is_terminal() && can_prompt => {
+        None if io::stdin().is_terminal() && out.is_terminal() => {
             write!(out, "{summary}{} ", Phrases::of(lang).plain("signatures-ask"))?;
             out.flush()?;
             summary.clear();

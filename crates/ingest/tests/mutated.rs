@@ -401,15 +401,21 @@ fn assert_consistent(outcome: Result<Loaded, Error>, context: &str) {
     }
 }
 
+/// Returns the offsets below `len`: every seventh from `first`, or all if `SAYLAU_EXHAUSTIVE` is set.
+fn offsets(first: usize, len: usize) -> impl Iterator<Item = usize> {
+    let stride = if std::env::var_os("SAYLAU_EXHAUSTIVE").is_some() { 1 } else { 7 };
+    (first % stride..len).step_by(stride)
+}
+
 #[test]
 fn truncation_at_any_offset_is_handled() {
-    for end in 0..PROTOCOLS.len() {
+    for end in offsets(0, PROTOCOLS.len()) {
         assert_consistent(load_protocols(&PROTOCOLS.as_bytes()[..end]), &format!("protocols to {end}"));
     }
-    for end in 0..BALLOTS.len() {
+    for end in offsets(0, BALLOTS.len()) {
         assert_consistent(load_ballots(&BALLOTS.as_bytes()[..end]), &format!("ballots to {end}"));
     }
-    for end in (0..TOML.len()).filter(|end| TOML.is_char_boundary(*end)) {
+    for end in offsets(0, TOML.len()).filter(|end| TOML.is_char_boundary(*end)) {
         assert_consistent(load_toml(&TOML[..end]), &format!("settings to {end}"));
     }
 }
@@ -417,12 +423,12 @@ fn truncation_at_any_offset_is_handled() {
 #[test]
 fn corruption_of_any_byte_is_handled() {
     for wrong in [0, b'"', b'\n', b'\r', 0xff, b',', b'\'', b'='] {
-        for index in 0..PROTOCOLS.len() {
+        for index in offsets(wrong.into(), PROTOCOLS.len()) {
             let mut bytes = PROTOCOLS.as_bytes().to_vec();
             bytes[index] = wrong;
             assert_consistent(load_protocols(&bytes), &format!("protocols {index} {wrong}"));
         }
-        for index in 0..BALLOTS.len() {
+        for index in offsets(wrong.into(), BALLOTS.len()) {
             let mut bytes = BALLOTS.as_bytes().to_vec();
             bytes[index] = wrong;
             assert_consistent(load_ballots(&bytes), &format!("ballots {index} {wrong}"));

@@ -1,23 +1,23 @@
-//! Several runs into one folder at once.
+//! Concurrent runs that write to the same folder.
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output, Stdio};
+use std::process::{Output, Stdio};
 use std::thread;
 
 use tempfile::TempDir;
 
-use crate::program::{fixtures, saylau};
-use crate::work::{Files, files};
+use crate::program::{command, fixtures, spawn};
+use crate::scenario::{Files, files};
 
 fn seven() -> PathBuf {
     fixtures().join("oddities/a-commission-of-seven")
 }
 
-/// Runs commands at once, each of them with the folder `out`.
-fn at_once(out: &Path, commands: &[(&[&str], &Path)]) -> Vec<Output> {
+/// Runs commands concurrently. Each `certify` writes to `out`.
+fn run_concurrently(out: &Path, commands: &[(&[&str], &Path)]) -> Vec<Output> {
     let run = |(words, file): &(&[&str], &Path)| {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_saylau"));
+        let mut command = command();
         command.args(*words).arg(file).args(if words[0] == "certify" { &["--out"][..] } else { &[] });
         if words[0] == "certify" {
             command.arg(out);
@@ -33,40 +33,41 @@ fn at_once(out: &Path, commands: &[(&[&str], &Path)]) -> Vec<Output> {
 fn certified(scratch: &TempDir, name: &str, election: &Path, more: &[&str]) -> Files {
     let out = scratch.path().join(name);
     let arguments = ["certify".as_ref(), election.as_os_str(), "--out".as_ref(), out.as_os_str()];
-    let run = saylau(arguments.into_iter().chain(more.iter().map(AsRef::as_ref)));
+    let run = spawn(arguments.into_iter().chain(more.iter().map(AsRef::as_ref)));
     assert_eq!(run.code, Some(0), "{}", run.stderr);
     files(&out)
 }
 
 #[test]
-fn of_several_certifications_into_one_folder_one_whole_result_stays() {
+fn concurrent_certifications_leave_one_complete_result() {
     let scratch = tempfile::tempdir().unwrap();
     let election = fixtures().join("history/majilis-2004-lists");
     let results = [certified(&scratch, "a", &election, &[]), certified(&scratch, "b", &election, &["--law", "1998"])];
     let place = tempfile::tempdir().unwrap();
     let out = place.path().join("out");
     for round in 0..10 {
-        // Every other time a former result is there.
+        // Start every second round without an earlier result.
         if round % 2 == 0 && out.exists() {
             fs::remove_dir_all(&out).unwrap();
         }
         let (one, other): (&[&str], &[&str]) = (&["certify"], &["certify", "--law", "1998"]);
-        let runs = at_once(&out, &[(one, &election), (other, &election), (one, &election), (other, &election)]);
+        let runs =
+            run_concurrently(&out, &[(one, &election), (other, &election), (one, &election), (other, &election)]);
         for run in &runs {
             let stderr = String::from_utf8_lossy(&run.stderr);
-            let overtaken = run.status.code() == Some(2) && stderr.contains("another run wrote");
-            assert!(run.status.success() || overtaken, "{}: {stderr}", run.status);
+            let lost_race = run.status.code() == Some(2) && stderr.contains("another run wrote");
+            assert!(run.status.success() || lost_race, "{}: {stderr}", run.status);
         }
         assert!(runs.iter().any(|run| run.status.success()));
         assert!(results.contains(&files(&out)), "round {round}");
-        // The result under the law of the day is kept when the other one replaces it.
+        // The result under the law in force is kept as a copy when the other one replaces it.
         let others = fs::read_dir(place.path()).unwrap().map(|entry| entry.unwrap().path()).filter(|path| *path != out);
         others.for_each(|kept| assert!(files(&kept) == results[0], "round {round}: {}", kept.display()));
     }
 }
 
 #[test]
-fn members_sign_at_once_and_a_signed_result_is_not_replaced() {
+fn concurrent_signatures_are_never_lost() {
     let scratch = tempfile::tempdir().unwrap();
     let out = scratch.path().join("out");
     let election = seven();
@@ -81,13 +82,13 @@ fn members_sign_at_once_and_a_signed_result_is_not_replaced() {
         let (again, other): (&[&str], &[&str]) = (&["certify"], &["certify", "--law", "1998", "--provisional"]);
         let commands =
             [(&sign[..], &*keys[0]), (again, &*election), (&sign, &keys[1]), (other, &election), (&sign, &keys[2])];
-        let runs = at_once(&out, &commands);
+        let runs = run_concurrently(&out, &commands);
         let signed: Vec<bool> = [0, 2, 4].map(|run: usize| runs[run].status.success()).to_vec();
         for (member, signed) in ["aigul", "bolat", "elena"].iter().zip(&signed) {
-            let there = out.join("signatures").join(format!("{member}.sig")).exists();
-            assert_eq!(there, *signed, "round {round}, {member}: {}", String::from_utf8_lossy(&runs[0].stderr));
+            let exists = out.join("signatures").join(format!("{member}.sig")).exists();
+            assert_eq!(exists, *signed, "round {round}, {member}: {}", String::from_utf8_lossy(&runs[0].stderr));
         }
-        let verified = saylau([Path::new("verify"), &out]);
+        let verified = spawn([Path::new("verify"), &out]);
         assert_eq!(verified.code, Some(0), "round {round}: {}", verified.stdout);
         assert_eq!(fs::read_dir(scratch.path()).unwrap().count(), 1, "round {round}");
     }
