@@ -72,6 +72,30 @@ async function person(address, code) {
       await page.value("window.seen = true");
       await self.enter();
       await loaded();
+      await self.expectNoCodes();
+    },
+    /** Checks that no identifier such as `station-missing` or `on_list` is on the screen, except in a command. */
+    async expectNoCodes() {
+      const text = (await self.text()).replace(/^saylau .*$|saylau-desk|ssh-keygen|ssh-ed25519/gm, "");
+      const codes = text.match(/\b([a-z]+[-_][a-z_-]+|maslikhat|nation)\b/g);
+      expect(!codes || await page.value("location.pathname === '/protocol'"), `the screen shows ${codes}: ${text}`);
+    },
+    async open(path) {
+      await page.go(new URL(path, address).href);
+    },
+    async reload() {
+      await page.value("window.seen = true");
+      await page.ask("Page.reload");
+      await loaded();
+    },
+    /** Takes a picture in each language, and returns to Russian. */
+    async pictures(name) {
+      if (!PICTURES) return;
+      for (const [code, language] of [["kk", "Қазақша"], ["en", "English"], ["ru", "Русский"]]) {
+        await page.value(`window.seen = true, [...document.links].find(link => link.textContent === "${language}").click()`);
+        await loaded();
+        await self.picture(`${name}-${code}`);
+      }
     },
     async press(text) {
       await self.tab(`element.matches("a, button") && element.textContent.trim() === ${JSON.stringify(text)}`);
@@ -165,8 +189,14 @@ const sign = async (reader, names) => {
 const slips = async chair => {
   await chair.press("Люди");
   await chair.press("Листки для всех");
-  const codes = (await chair.text()).match(/[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{4}/g);
+  const shown = async () => (await chair.text()).match(/[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{4}/g);
+  const codes = await shown();
   expect(codes?.length === 4, "four people have four slips");
+  for (const step of [chair.reload, () => chair.press("Қазақша"), () => chair.press("Русский")]) {
+    await step();
+    expect(String(await shown()) === String(codes), "a reload or another language keeps the codes");
+  }
+  await chair.pictures("slips");
   return codes.slice(1);
 };
 try {
@@ -275,9 +305,10 @@ try {
     expect(rest.includes(said), `no ${said}, or not in its place: ${text}`);
     return rest.slice(rest.indexOf(said) + said.length);
   }, text.replace(/\s+/g, " "));
-  const early = ["Округ № 3", "Подсчитано участков: 2 из 4", "Д. Досова лидирует: 139 голос", "Не подсчитаны участки: 011, 012. Их избиратели (800) ещё могут изменить исход."];
+  const early = ["Округ № 3", "Подсчитано участков: 2 из 4", "Д. Досова лидирует: 139 голос", "Не подсчитаны участки: № 011, № 012. Их избиратели (800) ещё могут изменить исход."];
   await chair.press("Ход подсчёта");
   await chair.picture("count");
+  await chair.pictures("count");
   says(await chair.text(), "Округ № 1", "Подсчитано участков: 4 из 4", "А. Ахметов 250", "По нынешним числам: Считается избранным кандидат А. Ахметов", ...early);
   const hall = await chair.hall();
   /** What the hall shows, once it has come to say this by itself. */
@@ -305,7 +336,7 @@ try {
   await secretary.receive("11");
   await secretary.type("11");
   await typist.type("11");
-  const late = ["Округ № 3", "Подсчитано участков: 3 из 4", "Д. Досова лидирует: 210 голос", "Не подсчитаны участки: 012. Их избиратели (400) ещё могут изменить исход."];
+  const late = ["Округ № 3", "Подсчитано участков: 3 из 4", "Д. Досова лидирует: 210 голос", "Не подсчитан участок № 012. Их избиратели (400) ещё могут изменить исход."];
   await chair.until("3 из 4");
   says(await chair.text(), ...late);
   says(await inTheHall("3 из 4"), ...late);
@@ -387,6 +418,7 @@ try {
   console.log("the evening: certified, signed, continued on another laptop, corrected, printed and verified");
 
   // Another evening, with a tie in both constituencies.
+  for (const { browser } of people.splice(0)) await browser.close();
   await kill(program);
   ({ program, address, code } = await start(join(work, "ties")));
   chair = await come(code);
@@ -399,22 +431,98 @@ try {
   await chair.field("typists", "Елена Ким\nДанияр Омаров");
   await chair.press("Далее");
   await chair.press("Начать");
-  secretary = await come((await slips(chair))[0]);
-  for (const [station, votes] of [["001", { Ахметов: 40, Берикова: 40, invalid: 3 }], ["002", { Вали: 41, Галиева: 41 }]]) {
-    await secretary.receive(station);
+  const [secretaryCode, typistCode] = await slips(chair);
+  secretary = await come(secretaryCode);
+  typist = await come(typistCode);
+  await secretary.open("/protocol");
+  says(await secretary.text(), "Табло", "Итоги по нынешним числам не подведены");
+  expect(secretary.messages.length === 0, `the protocol before a result is an error: ${secretary.messages}`);
+
+  // Three people read one line in three ways.
+  const ties = [["001", { Ахметов: 40, Берикова: 40, invalid: 3 }], ["002", { Вали: 41, Галиева: 41 }]];
+  for (const [station] of ties) await secretary.receive(station);
+  for (const [at, reader] of [secretary, chair, typist].entries()) await reader.type("001", { ...ties[0][1], on_list: 401 + at });
+  const retype = ["заново ввести двое", "три человека по-разному ввели строки: Избирател"];
+  says(await typist.text(), "001", ...retype);
+  await typist.pictures("three-entries");
+  await typist.write("001");
+  await typist.go();
+  says(await typist.text(), ...retype);
+  for (const [station, votes] of ties) {
     for (const reader of [secretary, chair]) await reader.type(station, votes);
   }
+  expect(!(await chair.text()).includes(retype[0]), "the notice goes once the protocol is counted");
   await chair.press("Завершение");
   await chair.field("slip", code);
   await chair.go();
-  await chair.press("Подвести итоги");
   const openLots = () => chair.value("document.querySelectorAll('.obstacle form[action=\"/decide\"]').length");
-  for (const [left, name] of [[2, "Берикова"], [1, "Вали"]]) {
-    expect(await openLots() === left, `${left} lots have a form: ${await chair.text()}`);
-    await chair.value(`document.querySelector('.obstacle [name=chosen][value="${name}"]').click()`);
+  const tick = name => chair.value(`document.querySelector('.obstacle [name=chosen][value="${name}"]').click()`);
+  const entered = name => chair.value(`new FormData(document.querySelector(".obstacle form")).getAll("${name}").join()`);
+  const fill = (name, value) => chair.value(`document.querySelector(".obstacle [name=${name}]").value = "${value}"`);
+  const decide = async slip => {
+    await chair.field("slip", slip);
     await chair.press("Записать решение");
-  }
+  };
+  expect(await openLots() === 2, "each tie has a form");
+  says(await chair.text(), "Округ № 1", "Ахметов и Берикова набирают поровну, по 40 голосов", "Округ № 2", "по 41 голосу");
+  await chair.pictures("lot");
+  await tick("Ахметов");
+  await tick("Берикова");
+  await decide(code);
+  says(await chair.text(), "сколько нужно выбрать: 1");
+  expect(await entered("chosen") === "Ахметов,Берикова", "the form survives two ticks for one seat");
+  await tick("Ахметов");
+  await decide(secretaryCode);
+  expect(await openLots() === 2 && await entered("chosen") === "Берикова", "a lot needs the chair's code");
+  await decide(code);
+  expect(await openLots() === 1, "the second tie still has a form");
+  await tick("Вали");
+  await fill("by", "ruling");
+  await chair.field("body", "Городской суд");
+  await decide(code);
+  await chair.picture("ruling");
+  says(await chair.text(), "Укажите орган, принявший решение, его номер и дату");
+  expect(await entered("by") === "ruling" && await entered("body") === "Городской суд", "the form survives an incomplete ruling");
+  await fill("day", "2030-01-15");
+  await chair.field("number", "2-17");
+  await decide(code);
+  says(await chair.text(), "Городской суд, № 2-17, 15 января 2030");
   await chair.press("Подвести итоги");
+  await chair.pictures("decided");
+
+  const propose = async (author, figure) => {
+    await author.press("Исправление");
+    await author.write("002");
+    await author.go();
+    await author.field("new", figure);
+    await author.field("reason", "Список дополнен");
+    await author.press("Предложить исправление");
+  };
+  await propose(secretary, "401");
+  await secretary.press("Отозвать исправление");
+  await propose(secretary, "402");
+  await chair.press("Исправление");
+  await chair.tab("element.matches('summary')");
+  await chair.enter();
+  await chair.field("reason", "Нет акта");
+  await chair.field("slip", code);
+  await chair.press("Отклонить");
+  await propose(chair, "403");
+  await secretary.press("Исправление");
+  await secretary.pictures("corrections");
+  await secretary.field("slip", secretaryCode);
+  await secretary.press("Подтвердить");
+  says(await secretary.text(), "401", "Отозвано", "402", "Отклонено: Нет акта", "403", "Подтверждено");
+  await chair.press("Завершение");
+  await chair.press("Подвести итоги");
+  await secretary.board();
+  await secretary.pictures("certified");
+  await secretary.press("Протокол для подписи");
+  says(await secretary.text(), "Городской суд, № 2-17");
+  await secretary.open("/log");
+  await secretary.expectNoCodes();
+  await secretary.pictures("log");
+
   await secretary.press("Исправление");
   await secretary.write("001");
   await secretary.go();
@@ -429,7 +537,7 @@ try {
   await chair.press("Завершение");
   page = await chair.text();
   expect(page.includes("Берикова. Недействительно") && !page.includes("Вали. Недействительно"), `only the first lot is void: ${page}`);
-  console.log("two lots: drawn one after the other, and one void after a recount");
+  console.log("two ties: typed again, settled by a lot and a ruling, and corrected");
 } finally {
   program.kill("SIGKILL");
   for (const { browser } of people) await browser.close().catch(() => {});

@@ -1,4 +1,4 @@
-//! The election's folder: what the desk begins with, and what it collects for `saylau certify`.
+//! Reads the setup from the election folder, and writes the collected figures for `saylau certify`.
 
 mod earlier;
 
@@ -11,7 +11,7 @@ use jiff::civil::Date;
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_ingest::{load, load_files};
 use saylau_job::keep_before;
-use saylau_job::{Beginning, lapse_warning};
+use saylau_job::lapse_warning;
 use saylau_record::put_files::put_files;
 use saylau_sources::folder::Folder;
 use saylau_tally::count::{Account, ContestCount};
@@ -21,29 +21,29 @@ use saylau_tally::outcome::{DecisionKind, RecordedDecision};
 use saylau_tally::replacement::Earlier;
 use saylau_tally::text::{Id, Language, Text};
 
-use crate::evening::{Definition, Evening, Figures, SheetId, Station};
+use crate::night::{Definition, ElectionNight, Figures, SheetId, Station, Status};
 
-/// The election's file.
+/// The name of the manifest.
 const ELECTION: &str = "election.toml";
 
-/// What stands between these lines of `election.toml` is written by the desk; the rest is never touched.
-const FROM: &str = "# What the commission accepted and decided, as the desk writes it.";
-const TO: &str = "# The desk writes up to here.";
+/// The desk owns the part of `election.toml` between these two lines.
+const BLOCK_START: &str = "# What the commission accepted and decided, as the desk writes it.";
+const BLOCK_END: &str = "# The desk writes up to here.";
 
-/// Why a folder cannot be begun with, or written.
+/// An error in reading or writing the election folder.
 #[derive(Debug, thiserror::Error)]
 #[error("{}", self.to_message())]
 #[non_exhaustive]
 pub enum FolderError {
     /// The election cannot be read.
     Election(#[from] saylau_sources::error::Error),
-    /// Somebody counted it already, or in another way.
-    Unfit(Message),
+    /// The desk cannot work with this election.
+    Unsupported(Message),
     /// A file cannot be read.
     Read {
         /// The file.
         path: PathBuf,
-        /// Why.
+        /// The reason.
         source: std::io::Error,
     },
     /// A file cannot be written.
@@ -54,81 +54,68 @@ impl ToMessage for FolderError {
     fn to_message(&self) -> Message {
         match self {
             Self::Election(error) => error.to_message(),
-            Self::Unfit(error) => error.to_message(),
+            Self::Unsupported(error) => error.to_message(),
             Self::Read { path, source } => msg!("cannot-read-path", path = path.display(), source),
             Self::Write(error) => error.to_message(),
         }
     }
 }
 
-/// Whether a folder holds an election.
-pub fn holds_election(folder: &Path) -> bool {
+/// Returns `true` if the folder has an `election.toml`.
+pub fn has_election(folder: &Path) -> bool {
     folder.join(ELECTION).exists()
 }
 
-/// Puts an election into a folder. Where its files do not fit together, nothing is written.
-pub fn begin(folder: &Path, beginning: &Beginning) -> Result<Definition, FolderError> {
-    let definition = tried(beginning)?;
-    put(folder, &beginning.files())?;
-    Ok(definition)
-}
-
-/// Puts the files of an election into a folder by their names.
-pub(crate) fn put(folder: &Path, files: &[(String, String)]) -> Result<(), FolderError> {
+/// Writes files, given by name and content, into a folder.
+pub fn put(folder: &Path, files: &[(String, String)]) -> Result<(), FolderError> {
     let paths: Vec<PathBuf> = files.iter().map(|(name, _)| folder.join(name)).collect();
     let files = paths.iter().zip(files).map(|(path, (_, content))| (path.as_path(), content.as_bytes()));
     Ok(put_files(&files.collect::<Vec<_>>())?)
 }
 
-/// The election that the desk would have of it, before anything is written.
-pub fn tried(beginning: &Beginning) -> Result<Definition, FolderError> {
-    tried_files(&beginning.files())
-}
-
-/// The election that these files make.
-pub(crate) fn tried_files(files: &[(String, String)]) -> Result<Definition, FolderError> {
-    let tried = tempfile::tempdir().map_err(|source| FolderError::Read { path: std::env::temp_dir(), source })?;
+/// Loads an election from file contents, using a temporary folder.
+pub fn load_from_texts(files: &[(String, String)]) -> Result<Definition, FolderError> {
+    let scratch = tempfile::tempdir().map_err(|source| FolderError::Read { path: std::env::temp_dir(), source })?;
     for (name, content) in files {
-        let path = tried.path().join(name);
+        let path = scratch.path().join(name);
         fs::write(&path, content).map_err(|source| FolderError::Read { path, source })?;
     }
-    read(tried.path())
+    read(scratch.path())
 }
 
-/// The election of a folder, in which nothing is counted yet.
+/// Reads an election that has no figures yet.
 pub fn read(folder: &Path) -> Result<Definition, FolderError> {
     let loaded = load(folder, &saylau_job::load_options())?;
     if loaded.election.contests.iter().any(|contest| contest.ranked_reading().is_some()) {
-        return Err(FolderError::Unfit(msg!("desk-ranked-unsupported")));
+        return Err(FolderError::Unsupported(msg!("desk-ranked-unsupported")));
     }
     if loaded.counts.iter().any(|count| !count.stations.is_empty()) {
-        return Err(FolderError::Unfit(msg!("desk-folder-has-protocols")));
+        return Err(FolderError::Unsupported(msg!("desk-folder-has-protocols")));
     }
     if loaded.corrections.is_none() || loaded.expected.is_empty() {
-        return Err(FolderError::Unfit(msg!("desk-tables-missing")));
+        return Err(FolderError::Unsupported(msg!("desk-tables-missing")));
     }
     let mut accounts = BTreeMap::new();
     for contest in &loaded.election.contests {
         let path = folder.join(protocols(&contest.id));
-        let mut table = csv::Reader::from_path(&path).map_err(|error| unreadable(&path, error))?;
-        let header = table.headers().map_err(|error| unreadable(&path, error))?;
+        let mut table = csv::Reader::from_path(&path).map_err(|error| read_error(&path, error))?;
+        let header = table.headers().map_err(|error| read_error(&path, error))?;
         accounts.insert(contest.id.clone(), header.iter().filter_map(Account::from_name).collect());
     }
     let stations = stations(&folder.join("stations.csv"), &loaded.election)?;
     Ok(Definition { election: loaded.election, accounts, stations })
 }
 
-/// The stations of the register, each with the constituency of every contest that is voted on there. That the table is sound was seen when it was
-/// loaded; the count does not need the names in it, and people do.
+/// Reads the register. It was validated on loading, but the loader drops the station names.
 fn stations(path: &Path, election: &Election) -> Result<Vec<Station>, FolderError> {
-    let mut table = csv::Reader::from_path(path).map_err(|error| unreadable(path, error))?;
-    let header = table.headers().map_err(|error| unreadable(path, error))?.clone();
+    let mut table = csv::Reader::from_path(path).map_err(|error| read_error(path, error))?;
+    let header = table.headers().map_err(|error| read_error(path, error))?.clone();
     let mut stations = Vec::new();
     for row in table.records() {
-        let row = row.map_err(|error| unreadable(path, error))?;
+        let row = row.map_err(|error| read_error(path, error))?;
         let cell = |name: &str| row.get(header.iter().position(|header| header == name)?).map(str::trim);
         let Some(id) = cell("station").and_then(|id| Id::new(id).ok()) else {
-            return Err(FolderError::Unfit(msg!("desk-station-column-missing")));
+            return Err(FolderError::Unsupported(msg!("desk-station-column-missing")));
         };
         let (name, voters) = (cell("name").unwrap_or_default(), cell("voters").unwrap_or_default());
         stations.push(station(election, id, name, voters, cell("constituency").unwrap_or_default()));
@@ -136,7 +123,7 @@ fn stations(path: &Path, election: &Election) -> Result<Vec<Station>, FolderErro
     Ok(stations)
 }
 
-/// A station out of the cells of its row.
+/// Creates a station from the cells of its row.
 pub fn station(election: &Election, id: Id, name: &str, voters: &str, constituency: &str) -> Station {
     let (nation, own) = (Some(Id::nation()), Id::new(constituency).ok());
     let constituencies = election.contests.iter().filter_map(|contest| {
@@ -146,78 +133,78 @@ pub fn station(election: &Election, id: Id, name: &str, voters: &str, constituen
     Station { id, name: name.to_owned(), on_list: voters.parse().ok(), constituencies: constituencies.collect() }
 }
 
-fn unreadable(path: &Path, error: csv::Error) -> FolderError {
+fn read_error(path: &Path, error: csv::Error) -> FolderError {
     FolderError::Read { path: path.to_owned(), source: error.into() }
 }
 
-/// The table of protocols of a contest.
+/// Returns the file name of a contest's table of protocols.
 fn protocols(contest: &Id) -> String {
     format!("protocols-{contest}.csv")
 }
 
-/// Writes what is counted, accepted and corrected. Files that are as they should be are left alone.
-pub fn write(folder: &Path, evening: &Evening) -> Result<(), FolderError> {
-    let Some(definition) = evening.definition() else { return Ok(()) };
+/// Writes the figures, acceptances, decisions and corrections. Skips unchanged files.
+pub fn write(folder: &Path, night: &ElectionNight) -> Result<(), FolderError> {
+    let Some(definition) = night.definition() else { return Ok(()) };
     let contests = definition.election.contests.iter();
     let mut files: Vec<_> =
-        contests.map(|contest| (protocols(&contest.id), table(contest, definition, evening))).collect();
-    files.push(("corrections.csv".to_owned(), corrections(definition, evening)));
-    if !(evening.struck().is_empty() && evening.enlisted().is_empty()) {
-        files.push(("stations.csv".to_owned(), register(&folder.join("stations.csv"), definition, evening)?));
+        contests.map(|contest| (protocols(&contest.id), table(contest, definition, night))).collect();
+    files.push(("corrections.csv".to_owned(), corrections(definition, night)));
+    if !(night.removed_stations().is_empty() && night.added_stations().is_empty()) {
+        files.push(("stations.csv".to_owned(), register(&folder.join("stations.csv"), definition, night)?));
     }
-    put_changed(folder, &files, evening)?;
+    put_changed(folder, &files, night)?;
     let path = folder.join(ELECTION);
     let toml = fs::read_to_string(&path).map_err(|source| FolderError::Read { path, source })?;
-    let standing = standing(folder, &toml, evening);
-    let earlier = earlier::table(folder, &toml, evening);
-    let toml = with_acceptances(&toml, evening, standing.as_deref().unwrap_or(evening.decisions()), earlier.as_ref());
-    put_changed(folder, &[(ELECTION.to_owned(), toml)], evening)
+    let standing = standing(folder, &toml, night);
+    let earlier = earlier::table(folder, &toml, night);
+    let toml = updated_manifest(&toml, night, standing.as_deref().unwrap_or(night.decisions()), earlier.as_ref());
+    put_changed(folder, &[(ELECTION.to_owned(), toml)], night)
 }
 
-/// Replaces the files that differ. Once there is a result, the folder's history keeps what they were.
-fn put_changed(folder: &Path, files: &[(String, String)], evening: &Evening) -> Result<(), FolderError> {
+/// Replaces the files that differ. After the first result, saves their old contents in the folder's history.
+fn put_changed(folder: &Path, files: &[(String, String)], night: &ElectionNight) -> Result<(), FolderError> {
     let mut changed: Vec<_> = files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect();
     changed.retain(|(name, text)| !fs::read(folder.join(name)).is_ok_and(|there| there == text.as_bytes()));
-    if !changed.is_empty() && !evening.records().is_empty() {
-        keep_before(folder, &changed).map_err(|error| FolderError::Unfit(error.message().clone()))?;
+    if !changed.is_empty() && !night.records().is_empty() {
+        keep_before(folder, &changed).map_err(|error| FolderError::Unsupported(error.message().clone()))?;
     }
     Ok(changed.iter().try_for_each(|(name, text)| put_files(&[(&folder.join(name), text.as_bytes())]))?)
 }
 
-/// Returns for each decision of the evening whether it is void, because the figures no longer raise its question.
+/// Returns for each decision whether it is void, because the figures no longer raise its question.
 #[cfg(feature = "desk")]
-pub(crate) fn void_decisions(folder: &Path, evening: &Evening) -> Vec<bool> {
-    let standing = fs::read_to_string(folder.join(ELECTION)).ok().and_then(|toml| standing(folder, &toml, evening));
-    evening.decisions().iter().map(|one| standing.as_ref().is_some_and(|standing| !standing.contains(one))).collect()
+pub(crate) fn void_decisions(folder: &Path, night: &ElectionNight) -> Vec<bool> {
+    let standing = fs::read_to_string(folder.join(ELECTION)).ok().and_then(|toml| standing(folder, &toml, night));
+    night.decisions().iter().map(|one| standing.as_ref().is_some_and(|standing| !standing.contains(one))).collect()
 }
 
-/// The decisions whose questions the tables in the folder ask; nothing where those cannot be counted.
-fn standing(folder: &Path, toml: &str, evening: &Evening) -> Option<Vec<RecordedDecision>> {
-    let decisions = evening.decisions();
+/// Returns the decisions that still apply, or `None` if the folder cannot be counted.
+fn standing(folder: &Path, toml: &str, night: &ElectionNight) -> Option<Vec<RecordedDecision>> {
+    let decisions = night.decisions();
     if decisions.is_empty() {
         return Some(Vec::new());
     }
     let names = Folder::open(folder).ok()?.matching("**").ok()?;
     let files: Vec<_> = names.into_iter().map(|name| (folder.join(&name), name)).collect();
-    let loaded = load_files(&with_acceptances(toml, evening, &[], None), &files, &saylau_job::load_options()).ok()?;
+    let loaded = load_files(&updated_manifest(toml, night, &[], None), &files, &saylau_job::load_options()).ok()?;
     let sums = loaded.counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>().ok()?;
     let edition = loaded.election.named_edition().or(Edition::on(loaded.election.date)).or(Edition::all().first())?;
     Some(standing_decisions(&loaded.election, &sums, &[&loaded.decisions, decisions].concat(), edition))
 }
 
-/// The register with the stations that came onto it during the evening, and without those that were taken off. What else stands in it stays.
-fn register(path: &Path, definition: &Definition, evening: &Evening) -> Result<String, FolderError> {
-    let mut table = csv::Reader::from_path(path).map_err(|error| unreadable(path, error))?;
-    let header = table.headers().map_err(|error| unreadable(path, error))?.clone();
+/// Returns the register with the added stations and without the removed ones. Keeps all other cells.
+fn register(path: &Path, definition: &Definition, night: &ElectionNight) -> Result<String, FolderError> {
+    let mut table = csv::Reader::from_path(path).map_err(|error| read_error(path, error))?;
+    let header = table.headers().map_err(|error| read_error(path, error))?.clone();
     let at = header.iter().position(|name| name == "station").unwrap_or(0);
     let mut rows: Vec<Vec<String>> = Vec::new();
     for row in table.records() {
-        let row = row.map_err(|error| unreadable(path, error))?;
-        if !evening.struck().iter().any(|struck| row.get(at).map(str::trim) == Some(struck.as_str())) {
+        let row = row.map_err(|error| read_error(path, error))?;
+        if !night.removed_stations().iter().any(|id| row.get(at).map(str::trim) == Some(id.as_str())) {
             rows.push(row.iter().map(str::to_owned).collect());
         }
     }
-    for station in evening.enlisted().iter().filter_map(|id| definition.station(id)) {
+    for station in night.added_stations().iter().filter_map(|id| definition.station(id)) {
         if rows.iter().any(|row| row[at].trim() == station.id.as_str()) {
             continue;
         }
@@ -235,8 +222,8 @@ fn register(path: &Path, definition: &Definition, evening: &Evening) -> Result<S
     Ok(csv_text(header.iter().collect(), rows.into_iter()))
 }
 
-/// The counted protocols of a contest, a row a station; no names of readers and no times.
-fn table(contest: &Contest, definition: &Definition, evening: &Evening) -> String {
+/// Returns a contest's counted protocols as CSV, one row per station, without typists or times.
+fn table(contest: &Contest, definition: &Definition, night: &ElectionNight) -> String {
     let mut columns: Vec<&str> = Vec::new();
     let accounts = definition.accounts.get(&contest.id).into_iter().flatten().map(|account| account.name());
     let options = contest.constituencies.iter().flat_map(|constituency| &constituency.options);
@@ -245,7 +232,7 @@ fn table(contest: &Contest, definition: &Definition, evening: &Evening) -> Strin
             columns.push(column);
         }
     }
-    let counted = evening.sheets().iter().filter(|(sheet, _)| sheet.contest == contest.id);
+    let counted = night.sheets().iter().filter(|(sheet, _)| sheet.contest == contest.id);
     let rows = counted.filter_map(|(sheet, state)| Some((sheet, state.counted()?)));
     let row = |(sheet, figures): (&SheetId, Figures)| {
         let figures = columns.iter().map(|line| figures.get(*line).map_or_default(ToString::to_string));
@@ -254,18 +241,20 @@ fn table(contest: &Contest, definition: &Definition, evening: &Evening) -> Strin
     csv_text([&["station"], columns.as_slice()].concat(), rows.map(row))
 }
 
-/// The corrections that were confirmed, in their order.
-fn corrections(definition: &Definition, evening: &Evening) -> String {
+/// Returns the confirmed corrections as CSV, in order.
+fn corrections(definition: &Definition, night: &ElectionNight) -> String {
     let header = ["date", "author", "reason", "contest", "station", "figure", "old", "new", "constituency"];
-    let confirmed =
-        evening.corrections().iter().filter_map(|found| Some((&found.correction, found.confirmed.as_ref()?)));
-    let rows = confirmed.map(|(correction, (by, date))| {
+    let confirmed = night.corrections().iter().filter_map(|proposal| match &proposal.status {
+        Status::Confirmed(by, date) => Some((&proposal.correction, by, date)),
+        _ => None,
+    });
+    let rows = confirmed.map(|(correction, by, date)| {
         let SheetId { station, contest } = &correction.sheet;
         let figure = |figure: Option<u64>| figure.map_or_default(|figure| figure.to_string());
         let constituency = definition.station(station).and_then(|station| station.constituencies.get(contest));
         vec![
             date.to_string(),
-            evening.name_of(by).to_owned(),
+            night.name_of(by).to_owned(),
             correction.reason.clone(),
             contest.to_string(),
             station.to_string(),
@@ -278,25 +267,30 @@ fn corrections(definition: &Definition, evening: &Evening) -> String {
     csv_text(header.to_vec(), rows)
 }
 
-/// The election's file with what the commission accepts at its end, and the result that the next one replaces at its beginning.
-/// A decision that is not `standing` becomes a warning.
-fn with_acceptances(toml: &str, evening: &Evening, standing: &[RecordedDecision], earlier: Option<&Earlier>) -> String {
-    // Editors of Windows begin a file with a byte order mark, which may stand nowhere else.
+/// Returns `toml` with the replaced result at the top, and the acceptances and decisions in the desk's part. A decision
+/// that is not in `standing` becomes a warning.
+fn updated_manifest(
+    toml: &str,
+    night: &ElectionNight,
+    standing: &[RecordedDecision],
+    earlier: Option<&Earlier>,
+) -> String {
+    // Windows editors add a byte order mark, which is valid only at the start of the file.
     let toml = toml.trim_start_matches('\u{feff}');
-    let (above, rest) = toml.split_once(FROM).unwrap_or((toml, ""));
-    let below = rest.split_once(TO).map_or("", |(_, below)| below.trim());
+    let (above, rest) = toml.split_once(BLOCK_START).unwrap_or((toml, ""));
+    let below = rest.split_once(BLOCK_END).map_or("", |(_, below)| below.trim());
     let above: Vec<&str> = above.trim_end().lines().filter(|line| !line.starts_with("replaces = ")).collect();
     let mut text = String::new();
-    if let Some(record) = evening.replaces() {
+    if let Some(record) = night.replaces() {
         let _ = writeln!(text, "replaces = \"{record}\"");
     }
-    let _ = writeln!(text, "{}\n\n{FROM}", above.join("\n"));
+    let _ = writeln!(text, "{}\n\n{BLOCK_START}", above.join("\n"));
     let quoted = |text: &str| toml::Value::String(text.to_owned()).to_string();
     let author_and_date = |author: Option<&Text>, date: Option<Date>| -> String {
         let author = author.map(|author| format!("author = {}\n", quoted(author.get(Language::Kazakh))));
         author.into_iter().chain(date.map(|date| format!("date = {date}\n"))).collect()
     };
-    for accepted in evening.acceptances() {
+    for accepted in night.acceptances() {
         let _ = write!(text, "\n[[acceptance]]\ncode = {}\n", quoted(&accepted.code));
         for (key, id) in [("contest", &accepted.contest), ("station", &accepted.station)] {
             if let Some(id) = id {
@@ -306,9 +300,9 @@ fn with_acceptances(toml: &str, evening: &Evening, standing: &[RecordedDecision]
         text += &author_and_date(accepted.author.as_ref(), accepted.date);
         let _ = writeln!(text, "reason = {}", quoted(accepted.reason.get(Language::Kazakh)));
     }
-    for decision in evening.decisions() {
+    for decision in night.decisions() {
         if !standing.contains(decision) {
-            text.extend(evening.definition().map(|definition| lapse_warning(decision, &definition.election)));
+            text.extend(night.definition().map(|definition| lapse_warning(decision, &definition.election)));
             continue;
         }
         let list = |ids: &[Id]| ids.iter().map(|id| quoted(id.as_str())).collect::<Vec<_>>().join(", ");
@@ -328,7 +322,7 @@ fn with_acceptances(toml: &str, evening: &Evening, standing: &[RecordedDecision]
         text += &author_and_date(decision.author.as_ref(), decision.date);
     }
     text.extend(earlier.map(saylau_manifest::earlier_toml));
-    let _ = writeln!(text, "\n{TO}");
+    let _ = writeln!(text, "\n{BLOCK_END}");
     if !below.is_empty() {
         let _ = writeln!(text, "\n{below}");
     }
@@ -337,7 +331,7 @@ fn with_acceptances(toml: &str, evening: &Evening, standing: &[RecordedDecision]
 
 fn csv_text(header: Vec<&str>, rows: impl Iterator<Item = Vec<String>>) -> String {
     let mut writer = csv::Writer::from_writer(Vec::new());
-    // Writing to memory cannot fail, and all rows have the length of their header.
+    // Writing to memory cannot fail, and every row is as long as the header.
     let _ = writer.write_record(header);
     rows.for_each(|row| drop(writer.write_record(row)));
     String::from_utf8(writer.into_inner().unwrap_or_default()).unwrap_or_default()
@@ -346,13 +340,13 @@ fn csv_text(header: Vec<&str>, rows: impl Iterator<Item = Vec<String>>) -> Strin
 #[cfg(test)]
 mod tests {
     use jiff::civil::date;
-    use saylau_job::{NewContest, NewOption, NewStation};
+    use saylau_job::{Beginning, NewContest, NewOption, NewStation};
     use saylau_tally::Kind;
 
     use super::*;
 
     #[test]
-    fn an_election_begins_without_a_figure_and_each_station_has_its_own_paper() {
+    fn setup_gives_each_station_its_ballot_paper() {
         let option =
             |constituency: &str, name: &str| NewOption { constituency: constituency.into(), name: name.into() };
         let station = |id: &str, constituency: &str| NewStation {
@@ -373,7 +367,8 @@ mod tests {
             commission: Vec::new(),
         };
         let folder = tempfile::tempdir().unwrap();
-        let definition = begin(folder.path(), &beginning).unwrap();
+        let definition = load_from_texts(&beginning.files()).unwrap();
+        put(folder.path(), &beginning.files()).unwrap();
         assert_eq!(read(folder.path()).unwrap(), definition);
         let second = &definition.stations[1];
         assert_eq!((second.name.as_str(), second.on_list), ("School, 002", Some(120)));
@@ -383,8 +378,6 @@ mod tests {
         assert_eq!(definition.sheets().count(), 4);
 
         let unfit = Beginning { stations: vec![station("001", "3")], ..beginning };
-        let other = tempfile::tempdir().unwrap();
-        assert!(begin(other.path(), &unfit).unwrap_err().to_string().contains("there is no constituency `3`"));
-        assert!(!holds_election(other.path()));
+        assert!(load_from_texts(&unfit.files()).unwrap_err().to_string().contains("there is no constituency `3`"));
     }
 }

@@ -1,4 +1,4 @@
-//! The program `saylau-desk`.
+//! The `saylau-desk` program.
 
 fn main() -> std::process::ExitCode {
     saylau_desk::program::run()

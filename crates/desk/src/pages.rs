@@ -1,58 +1,60 @@
-//! The pages: what a screen shows, computed from the evening each time it is asked for.
+//! The view models, one for each template in `templates/`.
 //!
-//! Each template of `templates/` has its type here. A page is a function of the evening and of who asks, so that whoever reads a sheet for the
-//! second time is sent nothing of the first reading.
+//! A page is computed from the current state and the user on every request. A typist is never sent another person's
+//! entry.
 
-pub mod begin;
 pub mod board;
 pub mod close;
 pub mod correct;
 #[cfg_attr(not(feature = "desk"), allow(dead_code, reason = "the program alone has a count"))]
 pub(crate) mod count;
+pub mod decision;
 pub mod log;
+pub mod setup;
 pub mod sheet;
 pub mod stations;
 pub mod typing;
 
 use askama::Template;
+use saylau_i18n::tr;
 use saylau_tally::text::{Id, Language};
 
-use crate::evening::{Evening, Person, Role, SheetId, Station};
+use crate::night::{ElectionNight, Person, Role, SheetId, Station};
 use crate::route::Route;
 use crate::words::Words;
 
-/// The style of all pages.
+/// The style sheet.
 pub const STYLE: &str = include_str!("../templates/desk.css");
 
-/// The one script: keys, and saving what is typed.
+/// The script for keyboard shortcuts, drafts and live updates.
 pub const SCRIPT: &str = include_str!("../templates/desk.js");
 
-/// What every page has around it.
+/// The data of the layout that all pages share.
 pub struct Frame<'a> {
-    /// Its words.
+    /// The messages in the page's language.
     pub words: &'a Words,
-    /// The election's title; the program's name before there is any.
+    /// The election's title, or the program's name before setup.
     pub title: String,
-    /// Who is signed in.
+    /// The signed-in user.
     pub person: Option<&'a Person>,
     /// The path of the page.
     pub path: &'a str,
-    /// What its address asks for, to be kept when the language changes: empty, or with `&` at its end.
+    /// The query string to keep when the language changes. It is empty or ends with `&`.
     pub query: String,
-    /// What was just done, or why it was not.
-    pub told: Option<String>,
-    /// Whether it was not done.
-    pub wrong: bool,
-    /// Why the copy of the folder lacks something.
-    pub no_copy: Option<String>,
-    /// What differs whenever a page may show something else.
+    /// The result of the last action.
+    pub notice: Option<String>,
+    /// Whether the notice is an error.
+    pub is_error: bool,
+    /// The reason why the backup is out of date.
+    pub backup_error: Option<String>,
+    /// A token that changes whenever the page may change.
     pub now: String,
-    /// The last number of the log, and eight digits of its digest.
+    /// The number of the last log entry, and the first eight digits of its digest.
     pub log: Option<(u64, String)>,
 }
 
 impl Frame<'_> {
-    /// The languages by their codes, each in its own words.
+    /// Returns the code and native name of each language.
     #[allow(clippy::unused_self, reason = "templates call methods")]
     fn languages(&self) -> [(&'static str, &'static str); 3] {
         Language::ALL.map(|language| match language {
@@ -62,85 +64,95 @@ impl Frame<'_> {
         })
     }
 
-    /// Where the person can go.
-    fn places(&self) -> Vec<(&'static str, &'static str)> {
+    /// Returns the navigation links for the user's role.
+    fn links(&self) -> Vec<(&'static str, String)> {
         let role = self.person.map_or(Role::Typist, |person| person.role);
-        let places = [
-            ("/", self.words.say("board")),
-            ("/receive", self.words.say("receive")),
-            ("/count", self.words.say("count")),
-            ("/close", self.words.say("close")),
-            ("/stations", self.words.say("begin-stations")),
-            ("/correct", self.words.say("correct")),
-            ("/people", self.words.say("people")),
-            ("/log", self.words.say("log")),
+        let links = [
+            ("/", tr!(self.words, "desk-board")),
+            ("/receive", tr!(self.words, "desk-receive")),
+            ("/count", tr!(self.words, "desk-count")),
+            ("/close", tr!(self.words, "desk-close")),
+            ("/stations", tr!(self.words, "desk-setup-stations")),
+            ("/correct", tr!(self.words, "desk-correct")),
+            ("/people", tr!(self.words, "desk-people")),
+            ("/log", tr!(self.words, "desk-log")),
         ];
-        let may = |path| matches!(Route::of(false, path), Route::Page(page) if page.least() <= role);
-        // Before the evening begins there is one page.
-        places.into_iter().filter(|(path, _)| may(*path) && self.log.is_some()).collect()
+        let may_view = |path| matches!(Route::parse(false, path), Route::Page(page) if page.min_role() <= role);
+        // Before setup, there is only one page.
+        links.into_iter().filter(|(path, _)| may_view(*path) && self.log.is_some()).collect()
     }
 }
 
-/// What was typed into a form that has to be shown again; what is not there is empty.
+/// The fields of a form or a query string, in order.
 #[derive(Default)]
-pub struct Typed(pub Vec<(String, String)>);
+pub struct Fields(pub Vec<(String, String)>);
 
-impl Typed {
-    /// Whether there is such a field, empty or not.
+impl Fields {
+    /// Returns `true` if there is a field with this name, even an empty one.
     pub fn has(&self, name: &str) -> bool {
         self.0.iter().any(|(known, _)| known == name)
     }
 
-    /// What a field held.
+    /// Returns the value of the first field with this name, or an empty string.
     pub fn get(&self, name: &str) -> &str {
         self.0.iter().find(|(known, _)| known == name).map_or("", |(_, value)| value.as_str())
     }
+
+    /// Returns the values of all fields with this name.
+    pub fn all<'a>(&'a self, name: &'a str) -> impl Iterator<Item = &'a str> {
+        self.0.iter().filter(move |(known, _)| known == name).map(|(_, value)| value.as_str())
+    }
+
+    /// Returns `true` if a field with this name has this value.
+    pub fn contains(&self, name: &str, value: &str) -> bool {
+        self.all(name).any(|known| known == value)
+    }
 }
 
-/// Asks for the code on a slip.
+/// The sign-in page.
 #[derive(Template)]
-#[template(path = "enter.html")]
-pub struct Enter<'a> {
-    /// What is around it.
+#[template(path = "sign_in.html")]
+pub struct SignIn<'a> {
+    /// The shared layout.
     pub frame: Frame<'a>,
-    /// The form that was sent when the screen had locked itself: the path it goes to, and its fields.
-    pub kept: Option<(String, Typed)>,
+    /// The path and fields of a form that was submitted after the session expired.
+    pub kept: Option<(String, Fields)>,
 }
 
-/// What the name of a field of such a form begins with.
+/// The prefix of the hidden fields that carry such a form.
 pub const KEPT: &str = "kept ";
 
-/// The people, or their slips.
+/// The list of people, or their slips.
 #[derive(Template)]
 #[template(path = "people.html")]
 pub struct People<'a> {
-    /// What is around it.
+    /// The shared layout.
     pub frame: Frame<'a>,
-    /// The number of the request.
-    pub request: String,
-    /// Everybody at the desk.
-    pub people: Vec<Named>,
-    /// Slips that were just made, with their codes.
-    pub slips: Vec<(Named, String)>,
-    /// Where the desk is found in a browser.
+    /// The form's request ID.
+    pub request_id: String,
+    /// All users.
+    pub people: Vec<PersonRow>,
+    /// The slips that were just issued, with their codes.
+    pub slips: Vec<(PersonRow, String)>,
+    /// The URL of the desk.
     pub address: String,
-    /// Whether the chair can still take the beginning back.
-    pub may_begin_anew: bool,
+    /// Whether the setup can still be changed.
+    pub may_edit_setup: bool,
 }
 
-/// A person in words.
-pub struct Named {
-    /// What the log calls them.
+/// A person, for display.
+pub struct PersonRow {
+    /// The ID used in the log.
     pub id: Id,
     /// The name.
     pub name: String,
     /// The role.
-    pub role: &'static str,
+    pub role: String,
 }
 
-impl Named {
-    /// A person in words.
-    pub fn of(person: &Person, words: &Words) -> Self {
+impl PersonRow {
+    /// A person, for display.
+    pub fn new(person: &Person, words: &Words) -> Self {
         Self { id: person.id.clone(), name: person.name.clone(), role: words.role(person.role) }
     }
 }
@@ -149,21 +161,21 @@ impl Named {
 pub struct Row {
     /// The station.
     pub station: Id,
-    /// The contest's title.
+    /// The contest's title, if there are several contests.
     pub contest: String,
-    /// What names it in an address.
+    /// The sheet's query string.
     pub query: String,
-    /// What is said of it.
+    /// A note about the sheet.
     pub note: String,
-    /// Whether only some lines of it are to be read.
+    /// Whether it needs a third entry.
     pub again: bool,
 }
 
 impl Row {
-    fn of(sheet: &SheetId, evening: &Evening, words: &Words, note: impl Into<String>) -> Self {
+    fn new(sheet: &SheetId, night: &ElectionNight, words: &Words, note: impl Into<String>) -> Self {
         Self {
             station: sheet.station.clone(),
-            contest: only_where_several(evening, &sheet.contest, words),
+            contest: title_if_several(night, &sheet.contest, words),
             query: query(sheet),
             note: note.into(),
             again: false,
@@ -171,25 +183,25 @@ impl Row {
     }
 }
 
-/// A contest's title; where one thing is voted on, nobody has to be told which.
-fn only_where_several(evening: &Evening, contest: &Id, words: &Words) -> String {
-    let is_only = evening.definition().is_some_and(|definition| definition.election.contests.len() == 1);
-    if is_only { String::new() } else { title(evening, contest, words) }
+/// Returns a contest's title, or an empty string if it is the only contest.
+fn title_if_several(night: &ElectionNight, contest: &Id, words: &Words) -> String {
+    let is_only = night.definition().is_some_and(|definition| definition.election.contests.len() == 1);
+    if is_only { String::new() } else { title(night, contest, words) }
 }
 
-/// A contest's title.
-fn title(evening: &Evening, contest: &Id, words: &Words) -> String {
-    let contest = evening.definition().and_then(|definition| definition.election.contest(contest));
+/// Returns a contest's title.
+fn title(night: &ElectionNight, contest: &Id, words: &Words) -> String {
+    let contest = night.definition().and_then(|definition| definition.election.contest(contest));
     contest.map_or_default(|contest| contest.title.get(words.language()).to_owned())
 }
 
-/// A sheet as an address names it.
-fn query(sheet: &SheetId) -> String {
-    format!("station={}&contest={}", in_address(sheet.station.as_str()), in_address(sheet.contest.as_str()))
+/// Returns the query string that identifies a sheet.
+pub(crate) fn query(sheet: &SheetId) -> String {
+    format!("station={}&contest={}", percent_encode(sheet.station.as_str()), percent_encode(sheet.contest.as_str()))
 }
 
-/// A text as an address holds it.
-fn in_address(text: &str) -> String {
+/// Percent-encodes a query value.
+pub(crate) fn percent_encode(text: &str) -> String {
     let byte = |byte: u8| match byte {
         b'a'..=b'z' | b'A'..=b'Z' | b'0'..=b'9' | b'-' | b'.' | b'_' => char::from(byte).to_string(),
         _ => format!("%{byte:02X}"),
@@ -197,12 +209,12 @@ fn in_address(text: &str) -> String {
     text.bytes().map(byte).collect()
 }
 
-/// A figure as a form shows it; empty where nothing is reported.
+/// Formats a figure for a form. An unreported figure is empty.
 fn figure(figure: Option<u64>) -> String {
     figure.map_or_default(|figure| figure.to_string())
 }
 
-/// What a page needs of a station that it may not have.
-fn station<'a>(evening: &'a Evening, id: &Id) -> Option<&'a Station> {
-    evening.definition()?.station(id)
+/// Looks up a station.
+fn station<'a>(night: &'a ElectionNight, id: &Id) -> Option<&'a Station> {
+    night.definition()?.station(id)
 }

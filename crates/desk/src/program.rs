@@ -1,17 +1,16 @@
-//! The program: a database, a server, and what each address answers.
+//! The program: its command line, database, server and request handlers.
 
 mod access;
-mod answers;
+mod backup;
 mod certify;
 mod command_line;
-mod copying;
-mod counting;
 mod desk;
+mod handlers;
 mod manual;
 mod request;
 mod server;
 mod signing;
+mod standings;
 mod store;
 
 pub use self::command_line::run;
-pub use self::server::{Opened, open};

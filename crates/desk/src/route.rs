@@ -1,40 +1,41 @@
-//! Every address of the desk, and who may use it. A new page or form compiles only once [`Page::least`] or [`Form::sender`] says it.
+//! The routes and their permissions. A new page or form does not compile until [`Page::min_role`] or
+//! [`Form::permission`] covers it.
 
-use crate::evening::Role;
+use crate::night::Role;
 
-/// What a request asks for.
+/// The target of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Route<'a> {
-    /// Anybody gets it.
-    Open(Open),
-    /// The screen in the hall gets it, which was opened by somebody who may see [`Page::Count`].
+    /// A route that needs no session.
+    Public(Public),
+    /// A route of the hall screen, which must be opened by somebody who may see [`Page::Count`].
     Hall(Hall),
-    /// Somebody looks at a page.
+    /// A page.
     Page(Page<'a>),
-    /// Somebody sends a form.
+    /// A submitted form.
     Form(Form),
 }
 
-/// What tells nothing of the evening.
+/// The routes that reveal nothing about the election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Open {
+pub(crate) enum Public {
     Style,
     Script,
     Icon,
-    /// Whether a page is still up to date.
-    Now,
-    Enter,
-    Leave,
+    /// The token that tells whether a page is up to date.
+    Version,
+    SignIn,
+    SignOut,
 }
 
-/// What the screen in the hall asks for.
+/// The routes of the hall screen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Hall {
     Page,
-    Now,
+    Version,
 }
 
-/// What can be looked at.
+/// The pages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Page<'a> {
     Board,
@@ -45,8 +46,10 @@ pub(crate) enum Page<'a> {
     Blank,
     Correct,
     Log,
-    Begin,
+    Setup,
     People,
+    /// The codes that were just issued.
+    Slips,
     Stations,
     Close,
     Protocol,
@@ -57,69 +60,70 @@ pub(crate) enum Page<'a> {
     Unknown,
 }
 
-/// What can be done.
+/// The forms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Form {
-    Begin,
-    Invite,
+    Setup,
+    AddPerson,
     Slips,
     Receive,
     Type,
-    /// Keeps what is typed so far.
-    Say,
+    /// Saves an unfinished entry.
+    SaveDraft,
     SendBack,
     Accept,
-    AcceptFound,
-    Without,
-    Enlist,
-    Strike,
+    AcceptFinding,
+    AcceptMissing,
+    AddStations,
+    RemoveStation,
     Decide,
     Close,
     Reopen,
     Certify,
     Sign,
     Correct,
+    Withdraw,
     Confirm,
     Reject,
 }
 
-/// Who may send a form.
+/// The permission needed to submit a form.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Sender {
-    /// Whoever is signed in with this role or a higher one.
-    From(Role),
-    /// The chair, who types the code again: an unlocked screen decides nothing for the commission.
-    ChairWithCode,
+pub(crate) enum Permission {
+    /// A session with at least this role.
+    Role(Role),
+    /// As `Role`, but the code must be entered again, so that an unattended screen cannot act for the commission.
+    WithCode(Role),
 }
 
 impl<'a> Route<'a> {
-    /// The route of a request. Looking at the address of a form shows the page that it stands on.
-    pub(crate) fn of(post: bool, path: &'a str) -> Self {
-        match (post, path, Form::at(path)) {
-            (_, "/desk.css", _) => Self::Open(Open::Style),
-            (_, "/desk.js", _) => Self::Open(Open::Script),
-            (_, "/favicon.ico", _) => Self::Open(Open::Icon),
-            (false, "/now", _) => Self::Open(Open::Now),
-            (true, "/enter", _) => Self::Open(Open::Enter),
-            (true, "/leave", _) => Self::Open(Open::Leave),
+    /// Parses a route. A GET request for a form's path shows the page that has the form.
+    pub(crate) fn parse(post: bool, path: &'a str) -> Self {
+        match (post, path, Form::from_path(path)) {
+            (_, "/desk.css", _) => Self::Public(Public::Style),
+            (_, "/desk.js", _) => Self::Public(Public::Script),
+            (_, "/favicon.ico", _) => Self::Public(Public::Icon),
+            (false, "/now", _) => Self::Public(Public::Version),
+            (true, "/enter", _) => Self::Public(Public::SignIn),
+            (true, "/leave", _) => Self::Public(Public::SignOut),
             (false, "/hall", _) => Self::Hall(Hall::Page),
-            (false, "/hall/now", _) => Self::Hall(Hall::Now),
+            (false, "/hall/now", _) => Self::Hall(Hall::Version),
             (true, _, Some(form)) => Self::Form(form),
             (true, _, None) => Self::Page(Page::Unknown),
             (false, _, Some(form)) => Self::Page(form.page()),
-            (false, _, None) => Self::Page(Page::at(path)),
+            (false, _, None) => Self::Page(Page::from_path(path)),
         }
     }
 
-    /// Whether it goes on being shown though nobody touches the screen.
-    pub(crate) fn outlasts_the_lock(self) -> bool {
-        matches!(self, Self::Open(Open::Now) | Self::Page(Page::Board | Page::Count))
+    /// Returns `true` if background updates continue after the screen locks.
+    pub(crate) fn updates_while_locked(self) -> bool {
+        matches!(self, Self::Public(Public::Version) | Self::Page(Page::Board | Page::Count))
     }
 }
 
 impl<'a> Page<'a> {
-    /// The page at an address that no form is sent to.
-    fn at(path: &'a str) -> Self {
+    /// Parses a path that does not belong to a form.
+    fn from_path(path: &'a str) -> Self {
         match path {
             "/" => Self::Board,
             "/count" => Self::Count,
@@ -133,8 +137,8 @@ impl<'a> Page<'a> {
         }
     }
 
-    /// The least role that may look at it. Typists see no figure that is not public.
-    pub(crate) fn least(self) -> Role {
+    /// Returns the lowest role that may view the page. Typists see only public figures.
+    pub(crate) fn min_role(self) -> Role {
         match self {
             Self::Board
             | Self::Receive
@@ -145,89 +149,77 @@ impl<'a> Page<'a> {
             | Self::Changes
             | Self::Result(_) => Role::Typist,
             Self::Count | Self::Sheet | Self::Blank | Self::Correct | Self::Log => Role::Secretary,
-            Self::Begin | Self::People | Self::Stations | Self::Close => Role::Chair,
+            Self::Setup | Self::People | Self::Slips | Self::Stations | Self::Close => Role::Chair,
         }
     }
 }
 
 impl Form {
-    fn at(path: &str) -> Option<Self> {
+    fn from_path(path: &str) -> Option<Self> {
         Some(match path {
-            "/begin" => Self::Begin,
-            "/people" => Self::Invite,
+            "/begin" => Self::Setup,
+            "/people" => Self::AddPerson,
             "/slips" => Self::Slips,
             "/receive" => Self::Receive,
             "/type" => Self::Type,
-            "/say" => Self::Say,
+            "/say" => Self::SaveDraft,
             "/send-back" => Self::SendBack,
             "/accept" => Self::Accept,
-            "/accept-found" => Self::AcceptFound,
-            "/without" => Self::Without,
-            "/stations" => Self::Enlist,
-            "/strike" => Self::Strike,
+            "/accept-found" => Self::AcceptFinding,
+            "/without" => Self::AcceptMissing,
+            "/stations" => Self::AddStations,
+            "/strike" => Self::RemoveStation,
             "/decide" => Self::Decide,
             "/close" => Self::Close,
             "/reopen" => Self::Reopen,
             "/certify" => Self::Certify,
             "/sign" => Self::Sign,
             "/correct" => Self::Correct,
+            "/withdraw" => Self::Withdraw,
             "/confirm" => Self::Confirm,
             "/reject" => Self::Reject,
             _ => return None,
         })
     }
 
-    /// Who may send it.
-    pub(crate) fn sender(self) -> Sender {
+    /// Returns the permission needed to submit the form.
+    pub(crate) fn permission(self) -> Permission {
         match self {
-            Self::Receive | Self::Type | Self::Say => Sender::From(Role::Typist),
-            Self::SendBack | Self::Correct => Sender::From(Role::Secretary),
-            Self::Begin
-            | Self::Invite
+            Self::Receive | Self::Type | Self::SaveDraft => Permission::Role(Role::Typist),
+            Self::SendBack | Self::Correct | Self::Withdraw => Permission::Role(Role::Secretary),
+            Self::Confirm | Self::Reject => Permission::WithCode(Role::Secretary),
+            Self::Setup
+            | Self::AddPerson
             | Self::Slips
-            | Self::Enlist
-            | Self::Strike
-            | Self::Decide
+            | Self::AddStations
+            | Self::RemoveStation
             | Self::Certify
-            | Self::Sign => Sender::From(Role::Chair),
-            Self::Accept
-            | Self::AcceptFound
-            | Self::Without
-            | Self::Close
-            | Self::Reopen
-            | Self::Confirm
-            | Self::Reject => Sender::ChairWithCode,
+            | Self::Sign => Permission::Role(Role::Chair),
+            Self::Accept | Self::AcceptFinding | Self::AcceptMissing | Self::Close | Self::Reopen | Self::Decide => {
+                Permission::WithCode(Role::Chair)
+            }
         }
     }
 
-    /// The page that it stands on.
+    /// Returns the page that has the form.
     pub(crate) fn page(self) -> Page<'static> {
         match self {
-            Self::Begin => Page::Begin,
-            Self::Invite | Self::Slips => Page::People,
+            Self::Setup => Page::Setup,
+            Self::AddPerson => Page::People,
+            Self::Slips => Page::Slips,
             Self::Receive => Page::Receive,
-            Self::Type | Self::Say => Page::Type,
+            Self::Type | Self::SaveDraft => Page::Type,
             Self::SendBack => Page::Sheet,
-            Self::Enlist | Self::Strike => Page::Stations,
-            Self::Correct | Self::Confirm | Self::Reject => Page::Correct,
+            Self::AddStations | Self::RemoveStation => Page::Stations,
+            Self::Correct | Self::Withdraw | Self::Confirm | Self::Reject => Page::Correct,
             Self::Accept
-            | Self::AcceptFound
-            | Self::Without
+            | Self::AcceptFinding
+            | Self::AcceptMissing
             | Self::Decide
             | Self::Close
             | Self::Reopen
             | Self::Certify
             | Self::Sign => Page::Close,
-        }
-    }
-}
-
-impl Sender {
-    /// The least role that may.
-    pub(crate) fn least(self) -> Role {
-        match self {
-            Self::From(role) => role,
-            Self::ChairWithCode => Role::Chair,
         }
     }
 }

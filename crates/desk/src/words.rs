@@ -1,230 +1,182 @@
-//! The words of the desk in Kazakh, Russian and English. A row has all three, so none can be missing.
-//!
-//! Findings and the lines of a protocol have their words in `saylau-report`, as everywhere else.
+//! Translates the desk's own types. The messages are in `crates/i18n/*/desk.ftl`.
 
-mod table;
+use std::ops::Deref;
 
-use saylau_i18n::Phrases;
+use saylau_i18n::{key, numbers, tr};
 use saylau_report::finding_messages;
 use saylau_tally::count::Account;
 use saylau_tally::election::Election;
 use saylau_tally::finding::Finding;
-use saylau_tally::text::Language;
+use saylau_tally::text::{Id, Language};
 
-use self::table::WORDS;
-use crate::evening::{Doubt, Evening, Refusal, Role, State};
+use crate::night::{Anomaly, ElectionNight, Error, Form, Role, SheetId, State};
 
-/// The words of one language.
-pub struct Words {
-    language: Language,
-    phrases: Phrases,
+/// The messages of one language.
+pub struct Words(saylau_i18n::Words);
+
+/// The types of contest that the setup page offers, each with the key of its title.
+pub const KINDS: [(&str, &str); 8] = [
+    ("maslikhat", key!("desk-kind-maslikhat")),
+    ("maslikhat-list", key!("desk-kind-maslikhat-list")),
+    ("akim", key!("desk-kind-akim")),
+    ("kurultai-list", key!("desk-kind-kurultai-list")),
+    ("president", key!("desk-kind-president")),
+    ("referendum", key!("desk-kind-referendum")),
+    ("several", key!("desk-kind-several")),
+    ("custom", key!("desk-kind-custom")),
+];
+
+impl Deref for Words {
+    type Target = saylau_i18n::Words;
+
+    fn deref(&self) -> &Self::Target {
+        &self.0
+    }
 }
 
-/// What a begin page offers, by its name in `election.toml`. The last decides nothing: the votes are counted.
-const KINDS: [&str; 8] =
-    ["maslikhat", "maslikhat-list", "akim", "kurultai-list", "president", "referendum", "several", "custom"];
-
 impl Words {
-    /// The words of `language`.
-    pub fn of(language: Language) -> Self {
-        Self { language, phrases: Phrases::of(language) }
+    /// Returns the messages of `language`.
+    pub fn new(language: Language) -> Self {
+        Self(saylau_i18n::Words::of(language))
     }
 
-    /// The language.
-    pub fn language(&self) -> Language {
-        self.language
-    }
-
-    /// Its code, `kk`, `ru` or `en`.
+    /// Returns the language code: `kk`, `ru` or `en`.
     pub fn code(&self) -> &'static str {
-        self.language.code()
+        self.language().code()
     }
 
-    /// What stands under a key; the key itself where nothing does.
-    pub fn say<'a>(&self, key: &'a str) -> &'a str {
-        let row = WORDS.iter().find(|(name, _)| *name == key);
-        row.map_or(key, |(_, [kazakh, russian, english])| match self.language {
-            Language::Kazakh => kazakh,
-            Language::Russian => russian,
-            Language::English => english,
-        })
-    }
-
-    /// A sentence about something, whose place is `{}`.
-    pub fn about(&self, key: &str, what: &str) -> String {
-        self.say(key).replacen("{}", what, 1)
-    }
-
-    /// A sentence about a number.
-    pub fn number(&self, key: &str, number: u64) -> String {
-        self.about(key, &self.phrases.number(number))
-    }
-
-    /// A sentence about some of all.
-    pub fn some_of(&self, key: &str, some: usize, all: usize) -> String {
-        self.about(key, &some.to_string()).replacen("{}", &all.to_string(), 1)
-    }
-
-    /// A sentence about several things.
-    pub fn with(&self, key: &str, what: &[&str]) -> String {
-        what.iter().fold(self.say(key).to_owned(), |said, what| said.replacen("{}", what, 1))
-    }
-
-    /// A number as people read it.
+    /// Formats a number with digit grouping.
     pub fn figure(&self, number: u64) -> String {
-        self.phrases.number(number)
+        numbers::whole(number, self.language())
     }
 
-    /// Where a sheet stands.
-    pub fn state(&self, state: State) -> &'static str {
-        self.say(match state {
-            State::Awaited => "state-awaited",
-            State::Arrived => "state-arrived",
-            State::TypedOnce => "state-typed-once",
-            State::Differs => "state-differs",
-            State::Counted => "state-counted",
-            State::SentBack => "state-sent-back",
-        })
-    }
-
-    /// The name of a role.
-    pub fn role(&self, role: Role) -> &'static str {
-        match role {
-            Role::Typist => self.say("role-typist"),
-            Role::Secretary => self.say("role-secretary"),
-            Role::Chair => self.say("role-chair"),
+    /// Returns the title of a state.
+    pub fn state(&self, state: State) -> String {
+        match state {
+            State::Awaited => tr!(self, "desk-state-awaited"),
+            State::Arrived => tr!(self, "desk-state-arrived"),
+            State::TypedOnce => tr!(self, "desk-state-typed-once"),
+            State::Differs => tr!(self, "desk-state-differs"),
+            State::Counted => tr!(self, "desk-state-counted"),
+            State::SentBack => tr!(self, "desk-state-sent-back"),
         }
     }
 
-    /// Every role with its name.
-    pub fn roles(&self) -> [(&'static str, &'static str); 3] {
+    /// Returns the title of a role.
+    pub fn role(&self, role: Role) -> String {
+        match role {
+            Role::Typist => tr!(self, "desk-role-typist"),
+            Role::Secretary => tr!(self, "desk-role-secretary"),
+            Role::Chair => tr!(self, "desk-role-chair"),
+        }
+    }
+
+    /// Returns the name and title of each role.
+    pub fn roles(&self) -> [(&'static str, String); 3] {
         Role::ALL.map(|role| (role.name(), self.role(role)))
     }
 
-    /// What can be voted on, with its name in `election.toml`.
-    pub fn kinds(&self) -> Vec<(&'static str, String)> {
-        KINDS.into_iter().map(|kind| (kind, self.say(&format!("kind-{kind}")).to_owned())).collect()
-    }
-
-    /// The name of a line beside the votes.
+    /// Returns the title of an account line.
     pub fn account(&self, account: Account) -> String {
-        self.phrases.account(account)
+        self.plain(&format!("account-{}", account.name()))
     }
 
-    /// A line of a protocol by its name in files.
-    pub fn line(&self, name: &str) -> String {
-        Account::from_name(name).map_or_else(|| name.to_owned(), |account| self.account(account))
+    /// Returns the ID and title of each line of a form, in order.
+    pub fn lines<'a>(&self, form: Form<'a>) -> Vec<(&'a str, String)> {
+        let accounts = form.accounts.iter().map(|account| (account.name(), self.account(*account)));
+        let options =
+            form.options.iter().map(|option| (option.id.as_str(), option.name.get(self.language()).to_owned()));
+        accounts.chain(options).collect()
     }
 
-    /// Findings as every other document words them.
+    /// Returns the title of a line of a sheet, or `line` itself if the sheet has no such line.
+    pub fn line(&self, night: &ElectionNight, sheet: &SheetId, line: &str) -> String {
+        let form = night.definition().and_then(|definition| definition.form(sheet));
+        let found = form.and_then(|form| self.lines(form).into_iter().find(|(id, _)| *id == line));
+        found.map_or_else(|| line.to_owned(), |(_, title)| title)
+    }
+
+    /// Explains why a sheet must be typed again. Returns `None` unless three entries differed.
+    pub fn retype_notice(&self, night: &ElectionNight, sheet: &SheetId) -> Option<String> {
+        let disputed = &night.sheets().get(sheet)?.papers.last()?.disputed;
+        let lines: Vec<String> = disputed.iter().map(|line| self.line(night, sheet, line)).collect();
+        (!lines.is_empty() && night.state(sheet).awaits_entry())
+            .then(|| tr!(self, "desk-retype", lines = lines.join("; ")))
+    }
+
+    /// Lists stations with a number sign each, so that a station's number cannot be mistaken for a count.
+    pub fn stations<'a>(&self, ids: impl IntoIterator<Item = &'a Id>) -> String {
+        ids.into_iter().map(|id| tr!(self, "desk-station-number", station = id.as_str())).collect::<Vec<_>>().join(", ")
+    }
+
+    /// Describes the state of a sheet.
+    pub fn status(&self, night: &ElectionNight, sheet: &SheetId) -> String {
+        self.retype_notice(night, sheet).unwrap_or_else(|| self.state(night.state(sheet)))
+    }
+
+    /// Translates findings, using the same words as the documents.
     pub fn findings(&self, findings: &[Finding], election: &Election) -> Vec<String> {
-        let messages = finding_messages(findings, &[], Some(election), self.language);
+        let messages = finding_messages(findings, &[], Some(election), self.language());
         messages.into_iter().map(|message| message.message).collect()
     }
 
-    /// What is doubtful about figures, a sentence each.
-    pub fn doubts(&self, doubts: &[Doubt], evening: &Evening) -> Vec<String> {
-        let Some(definition) = evening.definition() else { return Vec::new() };
-        let two = |key: &str, one: u64, other: u64| self.with(key, &[&self.figure(one), &self.figure(other)]);
-        let said = doubts.iter().map(|doubt| match doubt {
-            Doubt::Contradiction(finding) => {
+    /// Describes each anomaly in one sentence.
+    pub fn anomalies(&self, anomalies: &[Anomaly], night: &ElectionNight) -> Vec<String> {
+        let Some(definition) = night.definition() else { return Vec::new() };
+        let text = anomalies.iter().map(|anomaly| match anomaly {
+            Anomaly::Contradiction(finding) => {
                 self.findings(std::slice::from_ref(finding), &definition.election).join(" ")
             }
-            Doubt::NoFigure(account) => self.about("no-missing", &self.account(*account)),
-            Doubt::OtherVoters { listed, registered } => two("doubt-other-voters", *listed, *registered),
-            Doubt::MoreBallots { ballots, registered } => two("doubt-more-ballots", *ballots, *registered),
-            Doubt::ManyInvalid { invalid, ballots } => two("doubt-many-invalid", *invalid, *ballots),
-            Doubt::NoBallots => self.say("doubt-no-ballots").to_owned(),
-            Doubt::Alike(station) => self.about("doubt-alike", station.as_str()),
+            Anomaly::NoFigure(account) => tr!(self, "desk-error-missing-figure", line = self.account(*account)),
+            Anomaly::VotersDiffer { listed, registered } => tr!(self, "desk-anomaly-voters-differ", listed, registered),
+            Anomaly::MoreBallots { ballots, registered } => tr!(self, "desk-anomaly-more-ballots", ballots, registered),
+            Anomaly::ManyInvalid { invalid, ballots } => tr!(self, "desk-anomaly-many-invalid", invalid, ballots),
+            Anomaly::NoBallots => tr!(self, "desk-anomaly-no-ballots"),
+            Anomaly::Duplicate(station) => tr!(self, "desk-anomaly-duplicate", station = station.as_str()),
         });
-        said.collect()
+        text.collect()
     }
 
-    /// Why something cannot be done.
-    pub fn refusal(&self, refusal: &Refusal) -> String {
-        let key = match refusal {
-            Refusal::NotBegun => "no-not-begun",
-            Refusal::Begun => "no-begun",
-            Refusal::People => "no-people",
-            Refusal::Stranger => "no-stranger",
-            Refusal::NotYours => "no-not-yours",
-            Refusal::Code => "no-code",
-            Refusal::Wait => "enter-often",
-            Refusal::NotNew => "no-not-new",
-            Refusal::Closed => "no-closed",
-            Refusal::Open => "no-open",
-            Refusal::NoSheet => "no-sheet",
-            Refusal::NoPaper => "no-paper",
-            Refusal::NothingTicked => "no-nothing-ticked",
-            Refusal::HasPaper => "no-has-paper",
-            Refusal::AnotherPaper => "no-another-paper",
-            Refusal::Counted => "no-counted",
-            Refusal::ReadAlready => "no-read-already",
-            Refusal::Missing(line) => return self.about("no-missing", &self.line(line)),
-            Refusal::Impossible(line) => return self.about("no-impossible", &self.line(line)),
-            Refusal::Reason => "no-reason",
-            Refusal::NothingToAccept => "no-nothing-to-accept",
-            Refusal::InTheWay => "no-in-the-way",
-            Refusal::AwaitsEntry => "no-awaits-entry",
-            Refusal::CorrectionWaits => "no-correction-waits",
-            Refusal::NotCertified => "no-not-certified",
-            Refusal::NobodyChosen => "no-nobody-chosen",
-            Refusal::Certified => "no-certified",
-            Refusal::Decided => "no-decided",
-            Refusal::NotCorrected => "no-not-corrected",
-            Refusal::Changed => "no-changed",
-            Refusal::Key => "no-key",
-            Refusal::LockedKey => "no-locked-key",
-            Refusal::OwnCorrection => "no-own-correction",
-        };
-        self.say(key).to_owned()
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use std::collections::BTreeSet;
-    use std::fs;
-    use std::path::Path;
-
-    use super::*;
-
-    /// The texts of the templates and of the code that speaks.
-    fn texts() -> Vec<String> {
-        let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-        let mut texts = Vec::new();
-        for folder in ["templates", "src", "src/pages", "src/program", "src/program/answers"] {
-            for entry in fs::read_dir(root.join(folder)).unwrap() {
-                let path = entry.unwrap().path();
-                if path.is_file() {
-                    texts.push(fs::read_to_string(path).unwrap());
-                }
-            }
-        }
-        texts
-    }
-
-    #[test]
-    fn every_word_that_is_asked_for_is_there_and_none_stands_for_nothing() {
-        let known: BTreeSet<&str> = WORDS.iter().map(|(key, _)| *key).collect();
-        assert_eq!(known.len(), WORDS.len(), "a key stands twice");
-        let texts = texts();
-        for text in &texts {
-            for call in ["words.say(\"", "words.about(\"", "words.some_of(\"", "words.number(\""] {
-                for key in text.split(call).skip(1).filter_map(|rest| rest.split('"').next()) {
-                    assert!(known.contains(key), "`{key}` has no words");
-                }
-            }
-        }
-        for kind in KINDS {
-            assert!(known.contains(format!("kind-{kind}").as_str()), "{kind}");
-        }
-        for (key, languages) in WORDS {
-            let used = key.starts_with("kind-") || texts.iter().any(|text| text.contains(&format!("\"{key}\"")));
-            assert!(used, "nobody says `{key}`");
-            assert!(languages.iter().all(|text| !text.is_empty()), "{key}");
-            let places = |text: &str| text.matches("{}").count();
-            assert!(languages.iter().all(|text| places(text) == places(languages[0])), "{key}");
+    /// Translates an error.
+    pub fn error(&self, error: &Error) -> String {
+        match error {
+            Error::NotSetUp => tr!(self, "desk-error-not-set-up"),
+            Error::AlreadySetUp => tr!(self, "desk-error-already-set-up"),
+            Error::InvalidPeople => tr!(self, "desk-error-invalid-people"),
+            Error::UnknownPerson => tr!(self, "desk-error-unknown-person"),
+            Error::Forbidden => tr!(self, "desk-error-forbidden"),
+            Error::WrongCode => tr!(self, "desk-error-wrong-code"),
+            Error::RateLimited => tr!(self, "desk-sign-in-rate-limited"),
+            Error::InvalidStation => tr!(self, "desk-error-invalid-station"),
+            Error::Closed => tr!(self, "desk-error-closed"),
+            Error::NotClosed => tr!(self, "desk-error-not-closed"),
+            Error::UnknownSheet => tr!(self, "desk-error-unknown-sheet"),
+            Error::NotReceived => tr!(self, "desk-error-not-received"),
+            Error::NothingTicked => tr!(self, "desk-error-nothing-ticked"),
+            Error::AlreadyReceived => tr!(self, "desk-error-already-received"),
+            Error::StalePaper => tr!(self, "desk-error-stale-paper"),
+            Error::AlreadyCounted => tr!(self, "desk-error-counted"),
+            Error::AlreadyEntered => tr!(self, "desk-error-already-entered"),
+            Error::MissingFigure(line) => tr!(self, "desk-error-missing-figure", line),
+            Error::InvalidFigure(line) => tr!(self, "desk-error-invalid-figure", line),
+            Error::MissingReason => tr!(self, "desk-error-missing-reason"),
+            Error::NothingToAccept => tr!(self, "desk-error-nothing-to-accept"),
+            Error::Unresolved => tr!(self, "desk-error-unresolved"),
+            Error::AwaitsEntry => tr!(self, "desk-error-awaits-entry"),
+            Error::CorrectionPending => tr!(self, "desk-error-correction-pending"),
+            Error::NotCertified => tr!(self, "desk-error-not-certified"),
+            Error::NobodyChosen => tr!(self, "desk-error-nobody-chosen"),
+            Error::ChoiceCount(count) => tr!(self, "desk-error-choice-count", count),
+            Error::IncompleteRuling => tr!(self, "desk-error-incomplete-ruling"),
+            Error::InvalidDate => tr!(self, "desk-error-invalid-date"),
+            Error::NoEarlierResult => tr!(self, "desk-error-no-earlier-result"),
+            Error::AlreadyCertified => tr!(self, "desk-error-certified"),
+            Error::AlreadyDecided => tr!(self, "desk-error-decided"),
+            Error::StaleCorrection => tr!(self, "desk-error-stale-correction"),
+            Error::FiguresChanged => tr!(self, "desk-error-figures-changed"),
+            Error::InvalidKey => tr!(self, "desk-error-invalid-key"),
+            Error::LockedKey => tr!(self, "desk-error-locked-key"),
+            Error::OwnCorrection => tr!(self, "desk-error-own-correction"),
         }
     }
 }

@@ -1,17 +1,17 @@
-//! A browser without a screen: it keeps a cookie, fills in forms and sends them.
+//! A minimal HTTP client that keeps cookies and submits forms.
 
 use std::io::{self, Read, Write};
 use std::net::TcpStream;
 
-/// Somebody's browser.
+/// One user's client.
 pub(crate) struct Browser {
     pub host: String,
     pub cookie: String,
-    /// The code on the slip.
+    /// The user's sign-in code.
     pub code: String,
 }
 
-/// What came back.
+/// An HTTP response.
 #[derive(Debug)]
 pub(crate) struct Page {
     pub status: u16,
@@ -20,13 +20,13 @@ pub(crate) struct Page {
 }
 
 impl Page {
-    /// The value of a header; empty where there is none.
+    /// Returns the value of a header, or an empty string.
     pub(crate) fn header(&self, name: &str) -> &str {
         let line = self.head.lines().find(|line| line.to_lowercase().starts_with(&format!("{}:", name.to_lowercase())));
         line.and_then(|line| line.split_once(": ")).map_or("", |(_, value)| value)
     }
 
-    /// The hidden fields of the form that is sent to `action`.
+    /// Returns the hidden fields of the form with this `action`.
     pub(crate) fn hidden(&self, action: &str) -> Vec<(String, String)> {
         let form = self.body.split(&format!("action=\"{action}\"")).nth(1).unwrap_or_default();
         let form = form.split("</form>").next().unwrap_or_default();
@@ -38,6 +38,12 @@ impl Page {
             })
             .collect()
     }
+
+    /// Returns the codes on the slips of this page.
+    pub(crate) fn codes(&self) -> Vec<String> {
+        let code = |rest: &str| rest.split('<').next().unwrap().to_owned();
+        self.body.split("class=\"code\">").skip(1).map(code).collect()
+    }
 }
 
 impl Browser {
@@ -46,26 +52,32 @@ impl Browser {
     }
 
     pub(crate) fn get(&mut self, path: &str) -> Page {
-        self.ask(&format!("GET {path} HTTP/1.1\r\n"), "")
+        self.request(&format!("GET {path} HTTP/1.1\r\n"), "")
     }
 
-    /// Sends fields as a page of the desk does.
+    /// Submits fields as a same-origin form.
     pub(crate) fn post(&mut self, path: &str, fields: &[(&str, &str)]) -> Page {
-        self.try_to_post(path, fields).unwrap()
+        self.try_post(path, fields).unwrap()
     }
 
-    /// The same; an error where the program is gone before it has answered.
-    pub(crate) fn try_to_post(&mut self, path: &str, fields: &[(&str, &str)]) -> io::Result<Page> {
+    /// Issues new codes to the person with this ID, or to everybody if it is empty.
+    pub(crate) fn issue_codes(&mut self, person: &str) -> Vec<String> {
+        let issued = self.post("/slips", &[("person", person)]);
+        self.get(issued.header("Location")).codes()
+    }
+
+    /// Like `post`, but returns an error if the server exits before it responds.
+    pub(crate) fn try_post(&mut self, path: &str, fields: &[(&str, &str)]) -> io::Result<Page> {
         let body = form_urlencoded::Serializer::new(String::new()).extend_pairs(fields).finish();
         let head = format!(
             "POST {path} HTTP/1.1\r\nOrigin: http://{}\r\nContent-Type: application/x-www-form-urlencoded\r\nContent-Length: {}\r\n",
             self.host,
             body.len()
         );
-        self.try_to_ask(&head, &body)
+        self.try_request(&head, &body)
     }
 
-    /// Fills in the form of a page and sends it.
+    /// Submits a form of `page` with its hidden fields, `fields` and the user's code.
     pub(crate) fn send(&mut self, page: &Page, action: &str, fields: &[(&str, &str)]) -> Page {
         let hidden = page.hidden(action);
         assert!(!hidden.is_empty(), "no form for {action}: {}", page.body);
@@ -74,13 +86,13 @@ impl Browser {
         self.post(action, &hidden.chain(fields.iter().copied()).chain([("slip", code.as_str())]).collect::<Vec<_>>())
     }
 
-    /// Sends a request whose head lacks only what is the same for all.
-    pub(crate) fn ask(&mut self, head: &str, body: &str) -> Page {
-        self.try_to_ask(head, body).unwrap()
+    /// Sends a raw request. The common headers are appended to `head`.
+    pub(crate) fn request(&mut self, head: &str, body: &str) -> Page {
+        self.try_request(head, body).unwrap()
     }
 
-    /// The same; an error where the program is gone before it has answered.
-    fn try_to_ask(&mut self, head: &str, body: &str) -> io::Result<Page> {
+    /// Like `request`, but returns an error if the server exits before it responds.
+    fn try_request(&mut self, head: &str, body: &str) -> io::Result<Page> {
         let mut stream = TcpStream::connect(&self.host)?;
         let (host, cookie) = (&self.host, &self.cookie);
         write!(stream, "{head}Host: {host}\r\nCookie: {cookie}\r\nConnection: close\r\n\r\n{body}")?;
@@ -88,24 +100,12 @@ impl Browser {
         stream.read_to_end(&mut answer)?;
         let end = answer.windows(4).position(|bytes| bytes == b"\r\n\r\n").ok_or(io::ErrorKind::UnexpectedEof)?;
         let (head, body) = (String::from_utf8_lossy(&answer[..end]).into_owned(), &answer[end + 4..]);
-        let body = if head.contains("Transfer-Encoding: chunked") { without_chunks(body) } else { body.to_vec() };
         let status = head.split(' ').nth(1).unwrap().parse().unwrap();
-        let page = Page { status, head, body: String::from_utf8_lossy(&body).into_owned() };
+        let page = Page { status, head, body: String::from_utf8_lossy(body).into_owned() };
         let set = page.header("Set-Cookie").split(';').next().unwrap_or_default();
         if !set.is_empty() {
             self.cookie = format!("{}; {set}", self.cookie);
         }
         Ok(page)
     }
-}
-
-/// A long answer comes in chunks, each behind its length, and one may end in the middle of any word.
-fn without_chunks(mut rest: &[u8]) -> Vec<u8> {
-    let mut body = Vec::new();
-    while let Some(end) = rest.windows(2).position(|bytes| bytes == b"\r\n") {
-        let length = usize::from_str_radix(&String::from_utf8_lossy(&rest[..end]), 16).unwrap_or(0);
-        body.extend(rest.iter().skip(end + 2).take(length));
-        rest = rest.get(end + 2 + length + 2..).unwrap_or_default();
-    }
-    body
 }

@@ -1,9 +1,9 @@
-//! A city of 800 stations and 40 candidates: no page of it grows beyond what a person reads, and a browser shows.
+//! Page sizes for a city with 800 stations and 40 candidates.
 
 use std::time::Instant;
 
 use crate::Desk;
-use crate::evening::figures;
+use crate::end_to_end::figures;
 
 #[test]
 fn pages_stay_small_with_800_stations_and_40_candidates() {
@@ -41,23 +41,23 @@ fn pages_stay_small_with_800_stations_and_40_candidates() {
         "/count",
         "/hall",
     ] {
-        let begun = Instant::now();
+        let start = Instant::now();
         let page = chair.get(path);
-        println!("{path}: {} KiB in {} ms", page.body.len() / 1024, begun.elapsed().as_millis());
+        println!("{path}: {} KiB in {} ms", page.body.len() / 1024, start.elapsed().as_millis());
         assert_eq!(page.status, 200, "{path}");
         sizes.push((page.body.len() / 1024, page.body.matches("<form").count()));
     }
-    // The board names the largest stations, and the others are looked for.
+    // The board lists only the largest stations.
     assert!(sizes[0].0 < 16, "{sizes:?}");
-    // One form decides about all that are missing.
+    // One form covers all missing stations.
     assert!(sizes[2].0 < 256 && sizes[2].1 < 6, "{sizes:?}");
     let page = chair.get("/close");
     let numbers: Vec<&str> = page.body.split("value=\"kurultai-list ").skip(1).take(3).collect();
     assert!(numbers.iter().zip(["1\"", "2\"", "3\""]).all(|(found, number)| found.starts_with(number)), "by number");
     let page = chair.get("/type?station=7");
     assert_eq!(figures(&page, 1).len(), 46);
-    let begun = Instant::now();
+    let start = Instant::now();
     let page = chair.get("/close");
     assert_eq!(chair.send(&page, "/without", &[("all", "799"), ("reason", "a rehearsal")]).status, 303);
-    println!("799 accepted in {} ms", begun.elapsed().as_millis());
+    println!("799 accepted in {} ms", start.elapsed().as_millis());
 }

@@ -1,4 +1,4 @@
-//! Two candidates have equal votes, and the commission draws a lot.
+//! Lots and rulings.
 
 use std::fs;
 use std::path::Path;
@@ -9,8 +9,11 @@ use saylau_sources::input::InputPath;
 
 use crate::Desk;
 use crate::browser::Browser;
+use crate::end_to_end::receive;
+use crate::replacement::text;
+use crate::scenarios::{consistent_with, enter_protocol, setup_fields};
 
-/// A closed evening with a tie in the first of two constituencies; the chair and the secretary.
+/// Closes data entry with a tie in the first of two constituencies, and returns the chair and the secretary.
 fn tied(desk: &Desk) -> [Browser; 2] {
     let mut chair = desk.browser(&desk.code);
     let fields = |deputy| {
@@ -28,10 +31,10 @@ fn tied(desk: &Desk) -> [Browser; 2] {
             ("checked", "yes"),
         ]
     };
-    assert_eq!(chair.post("/begin", &fields("Elena")).status, 422, "the deputy is no member");
+    assert_eq!(chair.post("/begin", &fields("Elena")).status, 422, "the deputy is not a member");
     assert_eq!(chair.post("/begin", &fields("Dana")).status, 303);
-    let slips = chair.post("/slips", &[]).body;
-    let second = slips.split("class=\"code\">").nth(2).unwrap().split('<').next().unwrap();
+    let slips = chair.issue_codes("");
+    let second = &slips[1];
     let mut secretary = desk.browser(second);
     let accounts = [
         ("line on_list", "100"),
@@ -44,8 +47,8 @@ fn tied(desk: &Desk) -> [Browser; 2] {
     for (station, votes) in [("1", [("line A", "30"), ("line B", "30")]), ("2", [("line C", "40"), ("line D", "20")])] {
         let sheet = [("station", station), ("contest", "maslikhat")];
         assert_eq!(chair.post("/receive", &sheet).status, 303);
-        for reader in [&mut chair, &mut secretary] {
-            assert_eq!(reader.post("/type", &[&sheet[..], &accounts, &[("paper", "1")], &votes].concat()).status, 303);
+        for user in [&mut chair, &mut secretary] {
+            assert_eq!(user.post("/type", &[&sheet[..], &accounts, &[("paper", "1")], &votes].concat()).status, 303);
         }
     }
     assert_eq!(chair.post("/close", &[("slip", &desk.code)]).status, 303);
@@ -58,8 +61,8 @@ fn correct(chair: &mut Browser, secretary: &mut Browser, station: &str, lines: [
             secretary.get(&format!("/correct?station={station}")),
             [("line", line), ("new", new), ("reason", "recount")],
         );
-        let asked = secretary.send(&page, "/correct", &fields);
-        assert!(asked.status == 303 || secretary.send(&asked, "/correct", &fields).status == 303);
+        let prompt = secretary.send(&page, "/correct", &fields);
+        assert!(prompt.status == 303 || secretary.send(&prompt, "/correct", &fields).status == 303);
         let page = chair.get("/correct");
         assert_eq!(chair.send(&page, "/confirm", &[]).status, 303);
     }
@@ -72,7 +75,7 @@ fn certify(chair: &mut Browser) {
 }
 
 #[track_caller]
-pub(crate) fn proves(folder: &Path, results: usize) {
+pub(crate) fn assert_results_verify(folder: &Path, results: usize) {
     for number in 1..=results {
         let result = Unverified::at(&folder.join(format!("result-{number}"))).unwrap();
         let (checks, error, _) =
@@ -87,8 +90,8 @@ fn lot_has_a_date_only_if_one_is_typed() {
         let scratch = tempfile::tempdir().unwrap();
         let desk = Desk::start(scratch.path(), "0");
         let [mut chair, _] = tied(&desk);
-        let asked = chair.post("/certify", &[]);
-        assert_eq!(chair.send(&asked, "/decide", &[("day", day), ("by", "lot"), ("chosen", "A")]).status, 303);
+        let prompt = chair.post("/certify", &[]);
+        assert_eq!(chair.send(&prompt, "/decide", &[("day", day), ("by", "lot"), ("chosen", "A")]).status, 303);
         certify(&mut chair);
         let record = record_at(&scratch.path().join("result-1")).unwrap();
         assert_eq!(record.decisions[0].date, day.parse().ok());
@@ -96,16 +99,19 @@ fn lot_has_a_date_only_if_one_is_typed() {
 }
 
 #[test]
-fn a_lot_is_drawn_at_the_desk_and_stands_while_its_tie_stands() {
+fn lot_applies_while_the_tie_remains() {
     let scratch = tempfile::tempdir().unwrap();
     let (folder, desk) = (scratch.path(), Desk::start(scratch.path(), "0"));
     let [mut chair, mut secretary] = tied(&desk);
-    let asked = chair.post("/certify", &[]);
-    let top = asked.body.split("<table").next().unwrap();
-    assert!(asked.status == 422 && top.contains("constituency 1</h2>") && top.contains("(1 of A, B)"), "{top}");
-    assert_eq!(chair.send(&asked, "/decide", &[("by", "lot")]).status, 422, "nobody was chosen");
-    assert_eq!(chair.send(&asked, "/decide", &[("by", "lot"), ("chosen", "A"), ("chosen", "B")]).status, 422);
-    assert_eq!(chair.send(&asked, "/decide", &[("by", "lot"), ("chosen", "A")]).status, 303);
+    let prompt = chair.post("/certify", &[]);
+    let top = prompt.body.split("<table").next().unwrap();
+    assert!(
+        prompt.status == 422 && top.contains("1</h2>") && top.contains("A and B are tied, with 30 votes each."),
+        "{top}"
+    );
+    assert_eq!(chair.send(&prompt, "/decide", &[("by", "lot")]).status, 422, "nobody was chosen");
+    assert_eq!(chair.send(&prompt, "/decide", &[("by", "lot"), ("chosen", "A"), ("chosen", "B")]).status, 422);
+    assert_eq!(chair.send(&prompt, "/decide", &[("by", "lot"), ("chosen", "A")]).status, 303);
     let mistaken = chair.get("/close");
     assert_eq!(chair.send(&mistaken, "/decide", &[("by", "lot"), ("chosen", "B")]).status, 303);
     let stale = chair.get("/close");
@@ -117,7 +123,7 @@ fn a_lot_is_drawn_at_the_desk_and_stands_while_its_tie_stands() {
     );
 
     correct(&mut chair, &mut secretary, "2", [("C", "39"), ("D", "21")]);
-    proves(folder, 1);
+    assert_results_verify(folder, 1);
     assert!(chair.send(&stale, "/decide", &[("by", "lot"), ("chosen", "A")]).body.contains("part of a result"));
     certify(&mut chair);
     let record = |number: usize| record_at(&folder.join(format!("result-{number}"))).unwrap();
@@ -137,5 +143,63 @@ fn a_lot_is_drawn_at_the_desk_and_stands_while_its_tie_stands() {
     assert!(
         protocol.contains("The outcome differs from that of the replaced result.") && protocol.contains("A is elected")
     );
-    proves(folder, 4);
+    assert_results_verify(folder, 4);
+}
+
+#[test]
+fn lot_needs_the_code_and_keeps_its_form() {
+    let scratch = tempfile::tempdir().unwrap();
+    let desk = Desk::start(scratch.path(), "0");
+    let [mut chair, _] = tied(&desk);
+    let page = chair.get("/close");
+    let code = std::mem::replace(&mut chair.code, "AAAA-AAAA-AAAA".to_owned());
+    let fields = [("by", "lot"), ("chosen", "B"), ("day", "2026-12-22")];
+    let page = chair.send(&page, "/decide", &fields);
+    assert_eq!(page.status, 422);
+    assert!(page.body.contains("value=\"B\" checked") && page.body.contains("value=\"2026-12-22\""), "{}", page.body);
+    assert!(!page.body.contains("value=\"A\" checked"));
+    chair.code = code;
+    assert_eq!(chair.send(&page, "/decide", &fields).status, 303);
+}
+
+/// Saylau lacks the maslikhat law of 2003, so a lead without a majority needs a ruling.
+#[test]
+fn ruling_needs_body_number_and_date() {
+    let scratch = tempfile::tempdir().unwrap();
+    let desk = Desk::start(scratch.path(), "0");
+    let mut chair = desk.browser(&desk.code);
+    let setup = [("date", "2003-09-20"), ("checked", "yes")];
+    let done = chair
+        .post("/begin", &[&setup[..], &setup_fields("maslikhat", "1; A\n1; B\n1; C", "1; School; 200; 1")].concat());
+    assert_eq!(done.status, 303, "{}", done.body);
+    let mut secretary = desk.browser(&chair.issue_codes("2")[0]);
+    receive(&mut secretary, "1");
+    let voters = [("issued", "150"), ("unused", "50"), ("in_boxes", "150"), ("A", "60"), ("B", "50")];
+    for user in [&mut chair, &mut secretary] {
+        enter_protocol(user, "1", &[&consistent_with(&voters)[..], &[("C", "39")]].concat());
+    }
+    assert_eq!(chair.post("/close", &[("slip", &desk.code)]).status, 303);
+
+    let page = chair.get("/close");
+    assert!(text(&page.body).contains("the most votes win") && !page.body.contains("value=\"lot\""), "{}", page.body);
+    let ruling = [
+        ("by", "ruling"),
+        ("chosen", "most-votes"),
+        ("body", "City court"),
+        ("number", "№ 2-17"),
+        ("day", "2003-09-23"),
+    ];
+    for missing in ["body", "number", "day"] {
+        let rejected = chair.send(&page, "/decide", &[&[(missing, "")][..], &ruling].concat());
+        assert!(rejected.body.contains("Enter the body, the number and the date"), "{missing}");
+    }
+    assert_eq!(chair.send(&page, "/decide", &ruling).status, 303);
+    certify(&mut chair);
+    for path in ["/close", "/log", "/protocol"] {
+        let page = text(&chair.get(path).body);
+        assert!(page.contains("City court, № 2-17") && !page.contains("most-votes"), "{page}");
+    }
+    let record = record_at(&scratch.path().join("result-1")).unwrap();
+    assert_eq!(record.decisions[0].date, "2003-09-23".parse().ok());
+    assert_results_verify(scratch.path(), 1);
 }

@@ -1,22 +1,23 @@
-//! The program, by what a browser sends and gets.
+//! Integration tests that drive `saylau-desk` over HTTP.
 
-// In a test an unwrap that fails is a failed test.
+// A failed unwrap is a failed test.
 #![allow(clippy::unwrap_used)]
 
 mod browser;
-mod browsers;
+mod corrections;
 mod count;
-mod evening;
-mod first_evening;
-mod killed;
-mod laptop;
+mod end_to_end;
+mod environment;
 mod large;
 mod lot;
+mod recovery;
 mod released;
 mod replacement;
+mod scenarios;
+mod server;
 mod sessions;
 mod signing;
-mod strangers;
+mod untrusted;
 
 use std::io::{BufRead, BufReader};
 use std::path::Path;
@@ -26,7 +27,7 @@ use browser::Browser;
 
 const PROGRAM: &str = env!("CARGO_BIN_EXE_saylau-desk");
 
-/// A desk that runs until it is dropped, and then is killed like by a power cut.
+/// A running desk. Dropping it kills the process, as a power cut would.
 struct Desk {
     process: Child,
     host: String,
@@ -34,16 +35,16 @@ struct Desk {
 }
 
 impl Desk {
-    /// Starts the program with a folder, at a port or at any that is free.
+    /// Starts the desk on a folder. Port 0 selects any free port.
     fn start(folder: &Path, port: &str) -> Self {
         Self::run(Command::new(PROGRAM).arg(folder).args(["--port", port]))
     }
 
-    /// Starts it by a command.
+    /// Starts the desk with a custom command.
     fn run(command: &mut Command) -> Self {
         let mut process = command.stdout(Stdio::piped()).spawn().unwrap();
         let mut lines = BufReader::new(process.stdout.take().unwrap()).lines().map(Result::unwrap);
-        let address = lines.next().expect("the program says where it is");
+        let address = lines.next().expect("the address is printed");
         let code = lines.next().unwrap().split(": ").nth(1).unwrap().to_owned();
         let host = address.trim_start_matches("http://").trim_end_matches('/').to_owned();
         Self { process, host, code }
@@ -53,7 +54,7 @@ impl Desk {
         self.host.split(':').nth(1).unwrap().to_owned()
     }
 
-    /// Somebody who came in with a code.
+    /// Signs in with a code.
     fn browser(&self, code: &str) -> Browser {
         let mut browser = Browser::new(&self.host);
         code.clone_into(&mut browser.code);

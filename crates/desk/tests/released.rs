@@ -1,20 +1,20 @@
-//! An evening of an earlier release opens whole, from its database and from its log.
+//! Folders of earlier releases open completely, from the database or from the log.
 
 use std::fs;
 use std::path::Path;
 
 use crate::Desk;
-use crate::first_evening::{certifies, reads};
+use crate::scenarios::{close_and_certify, enter_protocol};
 
 const RELEASED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../fixtures/released");
 
 #[test]
-fn an_evening_of_the_first_release_goes_on() {
+fn first_release_folder_can_be_continued() {
     for lost in ["evening.log", "evening.db"] {
         let folder = tempfile::tempdir().unwrap();
         let file = |name: &str| fs::read(folder.path().join(name)).unwrap();
         let frozen = |name: &str| fs::read(Path::new(RELEASED).join("f5c453a/evening").join(name)).unwrap();
-        // What people typed is in the evening, so the desk writes the table of it again.
+        // The tables are regenerated from the log.
         let kept = ["evening.log", "evening.db", "election.toml", "stations.csv"];
         for name in kept.into_iter().filter(|name| *name != lost) {
             fs::write(folder.path().join(name), frozen(name)).unwrap();
@@ -45,8 +45,8 @@ fn copy(from: &Path, to: &Path) {
     }
 }
 
-/// The evening of a release with its result, which lacks only the `verify.html` that all results of the release have.
-fn evening_of(release: &str) -> tempfile::TempDir {
+/// Copies a release's desk folder and adds the `verify.html` that its results share.
+fn released_folder(release: &str) -> tempfile::TempDir {
     let (folder, release) = (tempfile::tempdir().unwrap(), Path::new(RELEASED).join(release));
     copy(&release.join("evening"), folder.path());
     fs::copy(release.join("verify.html"), folder.path().join("result-1/verify.html")).unwrap();
@@ -54,9 +54,9 @@ fn evening_of(release: &str) -> tempfile::TempDir {
 }
 
 #[test]
-fn the_result_of_each_release_is_shown_in_the_hall_and_replaced_by_one_of_this() {
+fn released_results_can_be_shown_and_replaced() {
     for release in ["f5c453a", "a50d1edf"] {
-        let folder = evening_of(release);
+        let folder = released_folder(release);
         let desk = Desk::start(folder.path(), "0");
         let mut chair = desk.browser(&desk.code);
         for path in ["/hall", "/protocol"] {
@@ -65,15 +65,15 @@ fn the_result_of_each_release_is_shown_in_the_hall_and_replaced_by_one_of_this()
         }
         let page = chair.get("/close");
         assert_eq!(chair.send(&page, "/reopen", &[("reason", "a paper came late")]).status, 303);
-        certifies(&mut chair);
+        close_and_certify(&mut chair);
         assert!(chair.get("/result/report.html").body.contains("This result replaces an earlier one"), "{release}");
     }
 }
 
 #[test]
-fn a_protocol_that_was_typed_once_with_release_0_2_is_counted_with_this() {
+fn entry_from_release_0_2_can_be_completed() {
     for lost in ["evening.log", "evening.db"] {
-        let folder = evening_of("a50d1edf");
+        let folder = released_folder("a50d1edf");
         fs::remove_file(folder.path().join(lost)).unwrap();
         let desk = Desk::start(folder.path(), "0");
         let mut chair = desk.browser(&desk.code);
@@ -82,10 +82,10 @@ fn a_protocol_that_was_typed_once_with_release_0_2_is_counted_with_this() {
         assert_eq!(chair.send(&page, "/reopen", &[("reason", "station 003 is read again")]).status, 303);
         let lines = ["on_list", "received", "issued", "unused", "in_boxes", "invalid", "A. Akhmetov", "B. Berik"];
         let figures = ["400", "400", "252", "148", "252", "2", "100", "150"];
-        reads(&mut chair, "003", &lines.into_iter().zip(figures).collect::<Vec<_>>());
+        enter_protocol(&mut chair, "003", &lines.into_iter().zip(figures).collect::<Vec<_>>());
         // 40 + 80 + 150 votes against 60 + 90 + 100.
         assert!(chair.get("/count").body.contains("B. Berik leads with 270 votes, 20 ahead of A. Akhmetov."));
-        certifies(&mut chair);
+        close_and_certify(&mut chair);
         assert!(chair.get("/hall").body.contains("B. Berik is elected"));
     }
 }

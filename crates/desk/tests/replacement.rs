@@ -9,15 +9,15 @@ use saylau_tally::text::Language;
 
 use crate::Desk;
 use crate::browser::Browser;
-use crate::evening::receives;
-use crate::first_evening::{SOUND, certifies, reads, small, with};
-use crate::lot::proves;
+use crate::end_to_end::receive;
+use crate::lot::assert_results_verify;
+use crate::scenarios::{CONSISTENT, close_and_certify, consistent_with, enter_protocol, set_up_small};
 use crate::signing::propose;
 
 const STATIONS: &str = "1; School; 200; 1\n2; Club; 200; 1";
 
 /// Returns the text of a page, with a single space in place of each tag.
-fn text(html: &str) -> String {
+pub(crate) fn text(html: &str) -> String {
     let pieces = html.split('<').map(|piece| piece.split_once('>').map_or(piece, |(_, text)| text));
     pieces.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ")
 }
@@ -31,24 +31,24 @@ fn assert_in_order(text: &str, expected: &[&str]) {
 }
 
 fn enter(both: &mut [Browser; 2], station: &str, lines: &[(&str, &str)]) {
-    for reader in both {
-        reads(reader, station, lines);
+    for user in both {
+        enter_protocol(user, station, lines);
     }
 }
 
 /// Certifies a first result of `stations`. Station 1 has A 60 and B 39, and station 2 has A 55 and B 44.
-fn first_result(desk: &Desk, stations: &[&str]) -> [Browser; 2] {
-    let mut both = small(desk, "maslikhat", "1; A\n1; B", STATIONS);
+pub(crate) fn first_result(desk: &Desk, stations: &[&str]) -> [Browser; 2] {
+    let mut both = set_up_small(desk, "maslikhat", "1; A\n1; B", STATIONS);
     for station in stations {
-        receives(&mut both[1], station);
-        let figures = if *station == "1" { SOUND.to_vec() } else { with(&[("A", "55"), ("B", "44")]) };
+        receive(&mut both[1], station);
+        let figures = if *station == "1" { CONSISTENT.to_vec() } else { consistent_with(&[("A", "55"), ("B", "44")]) };
         enter(&mut both, station, &figures);
     }
     if stations.len() < 2 {
         let page = both[0].get("/close");
         assert_eq!(both[0].send(&page, "/without", &[("all", "1"), ("reason", "snow")]).status, 303);
     }
-    certifies(&mut both[0]);
+    close_and_certify(&mut both[0]);
     both
 }
 
@@ -66,12 +66,12 @@ fn reopen(chair: &mut Browser, reason: &str) {
     assert_eq!(chair.send(&page, "/reopen", &[("reason", reason)]).status, 303);
 }
 
-/// Reopens the evening and counts a recount of station 2 with A 20 and B 79.
+/// Reopens data entry and counts a recount of station 2 with A 20 and B 79.
 fn recount(both: &mut [Browser; 2]) {
     reopen(&mut both[0], "a court order");
     let fields = [("station", "2"), ("contest", "maslikhat"), ("reason", "recount; \"act 12\"")];
     assert_eq!(both[1].post("/receive", &fields).status, 303);
-    enter(both, "2", &with(&[("A", "20"), ("B", "79")]));
+    enter(both, "2", &consistent_with(&[("A", "20"), ("B", "79")]));
 }
 
 /// Verifies a result with the program in its `verify.html`, if Node.js is installed.
@@ -91,7 +91,7 @@ fn new_protocol_is_named_and_earlier_corrections_are_not_blamed() {
     correct(&mut both, "1", ["61", "38"]);
     assert_eq!(both[0].post("/certify", &[]).status, 303);
     recount(&mut both);
-    certifies(&mut both[0]);
+    close_and_certify(&mut both[0]);
 
     // A had 61 + 55 and has 61 + 20; B had 38 + 44 and has 38 + 79.
     let protocol = text(&both[0].get("/protocol").body);
@@ -116,7 +116,7 @@ fn new_protocol_is_named_and_earlier_corrections_are_not_blamed() {
         &report,
         &["New protocol of station 2", "Votes: A 55 20", "votes: A: 116 → 81", "Corrections already in the replaced"],
     );
-    proves(folder.path(), 3);
+    assert_results_verify(folder.path(), 3);
     verify_in_javascript(&folder.path().join("result-3"));
 
     // The next result names only its own correction, and starts from the totals of the third.
@@ -149,9 +149,9 @@ fn late_protocol_is_named_with_the_reason_for_reopening() {
     let desk = Desk::start(folder.path(), "0");
     let mut both = first_result(&desk, &["1"]);
     reopen(&mut both[0], "the road is clear");
-    receives(&mut both[1], "2");
-    enter(&mut both, "2", &with(&[("A", "55"), ("B", "44")]));
-    certifies(&mut both[0]);
+    receive(&mut both[1], "2");
+    enter(&mut both, "2", &consistent_with(&[("A", "55"), ("B", "44")]));
+    close_and_certify(&mut both[0]);
     assert_in_order(
         &text(&both[0].get("/protocol").body),
         &[
@@ -173,9 +173,9 @@ fn returned_protocol_is_named_even_if_the_replaced_result_is_gone() {
     reopen(&mut both[0], "a complaint");
     let back = [("station", "1"), ("contest", "maslikhat"), ("reason", "the seal is missing")];
     assert_eq!(both[1].post("/send-back", &back).status, 303);
-    receives(&mut both[1], "1");
-    enter(&mut both, "1", &SOUND);
-    certifies(&mut both[0]);
+    receive(&mut both[1], "1");
+    enter(&mut both, "1", &CONSISTENT);
+    close_and_certify(&mut both[0]);
     assert_in_order(
         &text(&both[0].get("/protocol").body),
         &["New protocol of station 1", "Reason: the seal is missing", "Votes: A 60", "totals are not compared"],
@@ -188,8 +188,8 @@ fn new_protocol_of_a_merged_station_is_named_without_figures() {
     let desk = Desk::start(folder.path(), "0");
     let mut both = first_result(&desk, &["1"]);
     reopen(&mut both[0], "the road is clear");
-    receives(&mut both[1], "2");
-    enter(&mut both, "2", &with(&[("invalid", "0"), ("A", "0"), ("B", "100")]));
+    receive(&mut both[1], "2");
+    enter(&mut both, "2", &consistent_with(&[("invalid", "0"), ("A", "0"), ("B", "100")]));
     let result = Election::stored(Input::path(folder.path())).option("merge-small", true).certify().unwrap();
     let documents = result.documents();
     assert_eq!(documents.record().secrecy.merged.len(), 1);
@@ -209,7 +209,7 @@ fn certified_election_file_is_not_rewritten() {
     let desk = Desk::start(folder.path(), "0");
     let mut both = first_result(&desk, &["1", "2"]);
     reopen(&mut both[0], "a complaint");
-    certifies(&mut both[0]);
+    close_and_certify(&mut both[0]);
     assert!(both[0].get("/protocol").body.contains("No total differs from that of the replaced result."));
     drop(desk);
 

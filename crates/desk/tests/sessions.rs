@@ -1,27 +1,23 @@
-//! A new code ends the sessions of its owner.
+//! Codes, slips and sessions.
 
 use crate::Desk;
-use crate::browser::{Browser, Page};
-use crate::evening::begin;
+use crate::browser::Browser;
+use crate::end_to_end::set_up;
 
 fn is_signed_in(browser: &mut Browser) -> bool {
     !browser.get("/").body.contains("action=\"/enter\"")
-}
-
-fn first_code(slips: &Page) -> &str {
-    slips.body.split("class=\"code\">").nth(1).unwrap().split('<').next().unwrap()
 }
 
 #[test]
 fn new_code_ends_only_its_owners_session() {
     let folder = tempfile::tempdir().unwrap();
     let desk = Desk::start(folder.path(), "0");
-    let [mut chair, mut secretary, mut typist] = begin(&desk);
-    let slips = chair.post("/slips", &[("person", "3")]);
+    let [mut chair, mut secretary, mut typist] = set_up(&desk);
+    let slips = chair.issue_codes("3");
     assert!(!is_signed_in(&mut typist));
     assert_eq!(typist.post("/receive", &[("station", "001"), ("contest", "maslikhat")]).status, 403);
     assert_eq!(Browser::new(&desk.host).post("/enter", &[("code", &typist.code)]).status, 403);
-    assert!(is_signed_in(&mut desk.browser(first_code(&slips))));
+    assert!(is_signed_in(&mut desk.browser(&slips[0])));
     assert!(is_signed_in(&mut chair) && is_signed_in(&mut secretary));
 }
 
@@ -29,7 +25,7 @@ fn new_code_ends_only_its_owners_session() {
 fn new_codes_for_everybody_keep_only_the_issuing_session() {
     let folder = tempfile::tempdir().unwrap();
     let desk = Desk::start(folder.path(), "0");
-    let (mut others, mut chair) = (begin(&desk), desk.browser(&desk.code));
+    let (mut others, mut chair) = (set_up(&desk), desk.browser(&desk.code));
     chair.post("/slips", &[]);
     assert_eq!(others.each_mut().map(is_signed_in), [false; 3]);
     assert!(is_signed_in(&mut chair));
@@ -39,10 +35,38 @@ fn new_codes_for_everybody_keep_only_the_issuing_session() {
 fn new_code_of_the_chair_also_ends_the_printed_code() {
     let folder = tempfile::tempdir().unwrap();
     let desk = Desk::start(folder.path(), "0");
-    let [mut chair, ..] = begin(&desk);
+    let [mut chair, ..] = set_up(&desk);
     let mut finder = desk.browser(&desk.code);
-    let slips = chair.post("/slips", &[("person", "1")]);
+    let slips = chair.issue_codes("1");
     assert!(!is_signed_in(&mut finder) && is_signed_in(&mut chair));
     assert_eq!(finder.post("/enter", &[("code", &desk.code)]).status, 403);
-    assert!(is_signed_in(&mut desk.browser(first_code(&slips))));
+    assert!(is_signed_in(&mut desk.browser(&slips[0])));
+}
+
+#[test]
+fn slips_survive_a_reload_and_are_shown_only_to_their_issuer() {
+    let folder = tempfile::tempdir().unwrap();
+    let desk = Desk::start(folder.path(), "0");
+    set_up(&desk);
+    let mut chair = desk.browser(&desk.code);
+    let codes = chair.issue_codes("");
+    assert_eq!(codes.len(), 3);
+    for code in &codes {
+        assert!(desk.browser(code).get("/slips").codes().is_empty());
+    }
+    for path in ["/slips", "/slips?lang=kk", "/slips?lang=en"] {
+        assert_eq!(chair.get(path).codes(), codes, "{path}");
+    }
+    chair.get("/");
+    let page = chair.get("/slips");
+    assert!(page.codes().is_empty() && page.body.contains("The printed slips remain valid."));
+    assert!(is_signed_in(&mut desk.browser(&codes[2])));
+}
+
+#[test]
+fn sign_in_page_does_not_echo_a_submitted_code() {
+    let folder = tempfile::tempdir().unwrap();
+    let desk = Desk::start(folder.path(), "0");
+    let page = Browser::new(&desk.host).post("/reopen", &[("reason", "a recount"), ("slip", &desk.code)]).body;
+    assert!(page.contains("a recount") && !page.contains(&desk.code), "{page}");
 }

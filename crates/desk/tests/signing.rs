@@ -1,17 +1,17 @@
-//! What *Close* says and offers before a signature.
+//! What the Close page shows and offers before signing.
 
 use std::fs;
 
 use crate::Desk;
 use crate::browser::Browser;
-use crate::evening::{self, COMMISSION, begin, receives};
-use crate::first_evening::{SOUND, certifies, reads, small, with};
+use crate::end_to_end::{self, COMMISSION, receive, set_up};
+use crate::scenarios::{CONSISTENT, close_and_certify, consistent_with, enter_protocol, set_up_small};
 
 #[track_caller]
 fn assert_awaits_entry(chair: &mut Browser, state: &str) {
     let page = chair.get("/close").body;
-    assert!(page.contains("Protocols that await an entry: 1.") && page.contains(state), "{page}");
-    for untrue in ["have not come", "no station has reported", "action=\"/without\""] {
+    assert!(page.contains("1 protocol has arrived but is not counted") && page.contains(state), "{page}");
+    for untrue in ["not arrived", "no station has reported", "action=\"/without\""] {
         assert!(!page.contains(untrue), "{untrue}: {page}");
     }
 }
@@ -20,14 +20,14 @@ fn assert_awaits_entry(chair: &mut Browser, state: &str) {
 fn received_protocol_awaits_an_entry_and_cannot_be_left_out() {
     let folder = tempfile::tempdir().unwrap();
     let desk = Desk::start(folder.path(), "0");
-    let [mut chair, mut secretary] = small(&desk, "maslikhat", "1; A\n1; B", "1; School; 200; 1");
+    let [mut chair, mut secretary] = set_up_small(&desk, "maslikhat", "1; A\n1; B", "1; School; 200; 1");
     let before_arrival = chair.get("/close");
-    receives(&mut secretary, "1");
-    assert_awaits_entry(&mut chair, "Arrived, not typed yet");
-    reads(&mut secretary, "1", &SOUND);
+    receive(&mut secretary, "1");
+    assert_awaits_entry(&mut chair, "Received, not typed yet");
+    enter_protocol(&mut secretary, "1", &CONSISTENT);
     assert_awaits_entry(&mut chair, "Typed once");
-    reads(&mut chair, "1", &with(&[("A", "59"), ("B", "40")]));
-    assert_awaits_entry(&mut chair, "Read differently by two people");
+    enter_protocol(&mut chair, "1", &consistent_with(&[("A", "59"), ("B", "40")]));
+    assert_awaits_entry(&mut chair, "Two entries differ");
 
     let without = [("sheet", "maslikhat 1"), ("reason", "snow")];
     assert_eq!(chair.send(&before_arrival, "/without", &without).status, 422);
@@ -44,18 +44,18 @@ fn received_protocol_awaits_an_entry_and_cannot_be_left_out() {
 
 /// Certifies a first result, and returns the chair and the secretary.
 fn certified(desk: &Desk) -> [Browser; 2] {
-    let [mut chair, mut secretary, _] = begin(desk);
+    let [mut chair, mut secretary, _] = set_up(desk);
     for station in ["001", "005", "009"] {
-        receives(&mut secretary, station);
+        receive(&mut secretary, station);
     }
-    for reader in [&mut chair, &mut secretary] {
+    for user in [&mut chair, &mut secretary] {
         for (station, votes) in [("001", 51), ("005", 55), ("009", 59)] {
-            evening::reads(reader, station, votes);
+            end_to_end::enter_protocol(user, station, votes);
         }
     }
     let page = chair.get("/close");
     assert_eq!(chair.send(&page, "/without", &[("all", "9"), ("reason", "snow")]).status, 303);
-    certifies(&mut chair);
+    close_and_certify(&mut chair);
     [chair, secretary]
 }
 
@@ -63,8 +63,8 @@ fn certified(desk: &Desk) -> [Browser; 2] {
 pub(crate) fn propose(secretary: &mut Browser, station: &str, line: &str, new: &str) {
     let page = secretary.get(&format!("/correct?station={station}"));
     let fields = [("line", line), ("new", new), ("reason", "act 7")];
-    let asked = secretary.send(&page, "/correct", &fields);
-    assert!(asked.status == 303 || secretary.send(&asked, "/correct", &fields).status == 303);
+    let prompt = secretary.send(&page, "/correct", &fields);
+    assert!(prompt.status == 303 || secretary.send(&prompt, "/correct", &fields).status == 303);
 }
 
 /// Asserts whether the last result can be printed and signed, from *Close* or from a page that was opened earlier.
@@ -84,15 +84,15 @@ fn digest(chair: &mut Browser) -> String {
 }
 
 #[test]
-fn waiting_correction_is_named_and_blocks_signing_until_it_is_rejected() {
+fn pending_correction_blocks_signing_until_rejected() {
     let folder = tempfile::tempdir().unwrap();
     let desk = Desk::start(folder.path(), "0");
     let [mut chair, mut secretary] = certified(&desk);
     let digest = digest(&mut chair);
     propose(&mut secretary, "001", "on_list", "501");
     let page = chair.get("/close").body;
-    for said in ["Corrections that await the chair: 1.", "Voters on the lists: 500 → <b>501</b>", "act 7 · Bolat"] {
-        assert!(page.contains(said), "{said}: {page}");
+    for text in ["1 correction is pending.", "Voters on the lists: 500 → <b>501</b>", "act 7 · Bolat"] {
+        assert!(page.contains(text), "{text}: {page}");
     }
     assert_signable(&mut chair, &digest, false);
 
@@ -106,7 +106,7 @@ fn waiting_correction_is_named_and_blocks_signing_until_it_is_rejected() {
 }
 
 #[test]
-fn confirmed_correction_outdates_the_protocol_and_a_waiting_one_blocks_the_next() {
+fn confirmed_correction_outdates_the_protocol() {
     let folder = tempfile::tempdir().unwrap();
     let desk = Desk::start(folder.path(), "0");
     let [mut chair, mut secretary] = certified(&desk);

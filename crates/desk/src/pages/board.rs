@@ -1,90 +1,101 @@
-//! The board: who has not reported yet, and what waits for whom.
+//! The board: progress, missing stations and each person's tasks.
 
 use std::cmp::Reverse;
 
 use askama::Template;
+use saylau_i18n::tr;
 
-use super::{Frame, Row, Typed, station};
-use crate::evening::{Evening, Person, Role, SheetId, State};
+use super::{Fields, Frame, Row, station};
+use crate::night::{ElectionNight, Person, Role, SheetId, State};
 
-/// So many of those that have not come are named, the largest first; the others are found by their number.
-const NAMED: usize = 20;
+/// The number of missing stations to list, largest first.
+const MAX_LISTED: usize = 20;
 
 /// The board.
 #[derive(Template)]
 #[template(path = "board.html")]
 pub struct Board<'a> {
     frame: Frame<'a>,
-    in_words: String,
-    counted_in_words: String,
+    received_label: String,
+    counted_label: String,
     counted: usize,
     all: usize,
     closed: bool,
-    /// What the person can type now.
-    yours: Vec<Row>,
-    /// For those who send them back, counted sheets that do not add up, and others whose figures may be right and seldom are.
-    doubtful: [(&'static str, Vec<Row>); 2],
-    /// The largest stations first.
+    /// The sheets that the user can type now.
+    to_type: Vec<Row>,
+    /// For the secretary and the chair: the counted sheets that do not add up, and those with unusual figures.
+    anomalous: [(String, Vec<Row>); 2],
+    /// The missing sheets, largest station first.
     awaited: Vec<Row>,
-    /// How many more there are.
+    /// A note about the missing sheets that are not listed.
     more: Option<String>,
     oversees: bool,
-    /// What is looked for, and what was found; nothing where nobody looks.
+    /// The sheets that must be typed again because three entries differed.
+    retype: Vec<Row>,
+    /// The number of results, or 0 if the last one is not offered to this person for printing.
+    results: usize,
+    /// The search text and its results.
     found: Option<(String, Vec<Row>)>,
 }
 
 impl<'a> Board<'a> {
-    /// The board as a person sees it. Typists are told neither sums nor what others read.
-    pub fn of(frame: Frame<'a>, evening: &Evening, person: &Person, asked: &Typed) -> Self {
+    /// Creates the board for a user. Typists see neither totals nor other people's entries.
+    pub fn new(frame: Frame<'a>, night: &ElectionNight, person: &Person, query: &Fields) -> Self {
         let words = frame.words;
-        let in_order: Vec<SheetId> = evening.definition().iter().flat_map(|definition| definition.sheets()).collect();
-        let state = |sheet: &SheetId| evening.state(sheet);
-        let place = |sheet: &SheetId| station(evening, &sheet.station).map(|station| station.name.clone());
+        let in_order: Vec<SheetId> = night.definition().iter().flat_map(|definition| definition.sheets()).collect();
+        let state = |sheet: &SheetId| night.state(sheet);
+        let place = |sheet: &SheetId| station(night, &sheet.station).map(|station| station.name.clone());
         let described = |sheet: &SheetId, with_state: bool| {
             let mut notes: Vec<String> = place(sheet).into_iter().filter(|place| !place.is_empty()).collect();
-            let voters = station(evening, &sheet.station).and_then(|station| station.on_list);
-            notes.extend(voters.map(|voters| words.number("voters", voters)));
-            notes.extend(with_state.then(|| words.state(state(sheet)).to_owned()));
-            Row::of(sheet, evening, words, notes.join(" · "))
+            let voters = station(night, &sheet.station).and_then(|station| station.on_list);
+            notes.extend(voters.map(|voters| tr!(words, "desk-voters", voters)));
+            notes.extend(with_state.then(|| words.status(night, sheet)));
+            Row::new(sheet, night, words, notes.join(" · "))
         };
         let mut missing: Vec<&SheetId> =
             in_order.iter().filter(|sheet| matches!(state(sheet), State::Awaited | State::SentBack)).collect();
-        missing.sort_by_key(|sheet| Reverse(station(evening, &sheet.station).and_then(|station| station.on_list)));
-        let awaited = missing.iter().take(NAMED).map(|sheet| described(sheet, state(sheet) == State::SentBack));
-        let yours = in_order.iter().filter(|sheet| evening.waits_for(&person.id, sheet));
-        let yours = yours.map(|sheet| Row {
-            again: state(sheet) == State::Differs,
-            ..Row::of(sheet, evening, words, String::new())
-        });
+        missing.sort_by_key(|sheet| Reverse(station(night, &sheet.station).and_then(|station| station.on_list)));
+        let awaited = missing.iter().take(MAX_LISTED).map(|sheet| described(sheet, state(sheet) == State::SentBack));
+        let to_type = in_order.iter().filter(|sheet| night.can_type(&person.id, sheet));
+        let to_type = to_type
+            .map(|sheet| Row { again: state(sheet) == State::Differs, ..Row::new(sheet, night, words, String::new()) });
+        let retype =
+            in_order.iter().filter_map(|sheet| Some(Row::new(sheet, night, words, words.retype_notice(night, sheet)?)));
         let oversees = person.role >= Role::Secretary;
-        let (mut doubts, mut odd) = (Vec::new(), Vec::new());
-        for (sheet, found) in if oversees { evening.doubtful() } else { Vec::new() } {
-            let said = words.doubts(&found, evening).join(" ");
-            let list = if found.iter().any(crate::evening::Doubt::is_blocking) { &mut doubts } else { &mut odd };
-            list.push(Row::of(&sheet, evening, words, said));
+        let (mut contradictions, mut unusual) = (Vec::new(), Vec::new());
+        for (sheet, found) in if oversees { night.anomalous() } else { Vec::new() } {
+            let text = words.anomalies(&found, night).join(" ");
+            let list =
+                if found.iter().any(crate::night::Anomaly::is_blocking) { &mut contradictions } else { &mut unusual };
+            list.push(Row::new(&sheet, night, words, text));
         }
-        let found = asked.has("find").then(|| {
-            let wanted = asked.get("find").trim().to_lowercase();
-            let fits = |sheet: &&SheetId| {
+        let found = query.has("find").then(|| {
+            let wanted = query.get("find").trim().to_lowercase();
+            let matches = |sheet: &&SheetId| {
                 let number = sheet.station.as_str().to_lowercase();
                 number.contains(&wanted) || place(sheet).is_some_and(|place| place.to_lowercase().contains(&wanted))
             };
-            (wanted.clone(), in_order.iter().filter(fits).map(|sheet| described(sheet, true)).collect())
+            (wanted.clone(), in_order.iter().filter(matches).map(|sheet| described(sheet, true)).collect())
         });
         let counted = in_order.iter().filter(|sheet| state(sheet) == State::Counted).count();
         let all = in_order.len();
-        let more = missing.len().saturating_sub(NAMED);
+        let more = missing.len().saturating_sub(MAX_LISTED);
         Self {
-            in_words: words.some_of("board-in", all - missing.len(), all),
-            counted_in_words: words.some_of("board-counted", counted, all),
+            received_label: tr!(words, "desk-board-in", received = all - missing.len(), total = all),
+            counted_label: tr!(words, "desk-board-counted", counted, total = all),
             counted,
             all,
-            closed: evening.is_closed(),
-            yours: yours.collect(),
-            doubtful: [(words.say("board-doubts"), doubts), (words.say("board-odd"), odd)],
+            closed: night.is_closed(),
+            to_type: to_type.collect(),
+            anomalous: [
+                (tr!(words, "desk-board-contradictions"), contradictions),
+                (tr!(words, "desk-board-anomalies"), unusual),
+            ],
             awaited: awaited.collect(),
-            more: (more > 0).then(|| words.about("board-more", &more.to_string())),
+            more: (more > 0).then(|| tr!(words, "desk-board-more", count = more)),
             oversees,
+            retype: retype.collect(),
+            results: if oversees && night.check_signable().is_ok() { night.records().len() } else { 0 },
             found,
             frame,
         }

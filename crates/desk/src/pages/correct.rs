@@ -1,30 +1,31 @@
-//! Corrections after a result was certified.
+//! The page for corrections to a certified result.
 
 use askama::Template;
+use saylau_i18n::tr;
 use saylau_tally::text::Id;
 
-use super::{Frame, Typed, figure, title};
-use crate::evening::{Correction, Evening, Found, Person, Role, SheetId};
+use super::{Fields, Frame, figure, title};
+use crate::night::{Correction, ElectionNight, Person, Proposal, Role, SheetId, Status};
 use crate::words::Words;
 
-/// The corrections, and a form for one more.
+/// The list of corrections, and the form for a new one.
 #[derive(Template)]
 #[template(path = "correct.html")]
 pub struct Correct<'a> {
     frame: Frame<'a>,
-    request: String,
-    corrections: Vec<Change>,
-    sheet: Option<Wrong>,
+    request_id: String,
+    corrections: Vec<CorrectionRow>,
+    sheet: Option<CorrectionForm>,
     has_result: bool,
     contests: Vec<(Id, String)>,
-    /// What was typed before.
-    typed: &'a Typed,
-    /// What will be doubtful with the correction, and by which digests it is known that the person was told.
-    asks: (String, String),
+    /// The previous input.
+    typed: &'a Fields,
+    /// The anomalies that the new correction would introduce, and their digests.
+    warnings: (String, String),
 }
 
-/// A correction in words.
-pub(super) struct Proposal {
+/// A proposed correction, for display.
+pub(super) struct ProposalView {
     pub(super) station: Id,
     pub(super) contest: String,
     pub(super) line: String,
@@ -34,96 +35,100 @@ pub(super) struct Proposal {
     pub(super) by: String,
 }
 
-impl Proposal {
-    pub(super) fn new(found: &Found, evening: &Evening, words: &Words) -> Self {
-        let correction = &found.correction;
+impl ProposalView {
+    pub(super) fn new(proposal: &Proposal, night: &ElectionNight, words: &Words) -> Self {
+        let correction = &proposal.correction;
         Self {
             station: correction.sheet.station.clone(),
-            contest: title(evening, &correction.sheet.contest, words),
-            line: words.line(&correction.line),
+            contest: title(night, &correction.sheet.contest, words),
+            line: words.line(night, &correction.sheet, &correction.line),
             old: figure(correction.old),
             new: figure(correction.new),
             reason: correction.reason.clone(),
-            by: evening.name_of(&found.by).to_owned(),
+            by: night.name_of(&proposal.by).to_owned(),
         }
     }
 }
 
 /// A correction with its status.
-struct Change {
-    proposal: Proposal,
-    /// What is doubtful with it.
-    doubts: String,
-    confirmed: bool,
-    /// Why the chair rejected it.
-    rejected: Option<String>,
-    may_confirm: bool,
-    may_reject: bool,
-    request: String,
+struct CorrectionRow {
+    proposal: ProposalView,
+    /// The anomalies that it would introduce.
+    anomalies: String,
+    status: String,
+    may_review: bool,
+    may_withdraw: bool,
+    request_id: String,
 }
 
-/// A sheet of which a figure is wrong.
-struct Wrong {
+/// The form for correcting one sheet.
+struct CorrectionForm {
     station: Id,
     contest: String,
     contest_id: Id,
-    /// Each line by its name in files, its title, and what it holds.
+    /// The ID, title and current figure of each line.
     lines: Vec<(String, String, String)>,
 }
 
 impl<'a> Correct<'a> {
-    /// The page; with a form where a sheet is given that is counted. `requests` gives a new number for each form.
-    pub fn of(
+    /// Creates the page, with a form if `sheet` is counted. `next_id` generates a request ID for each form.
+    pub fn new(
         frame: Frame<'a>,
-        evening: &Evening,
+        night: &ElectionNight,
         person: &Person,
         sheet: Option<&SheetId>,
-        (typed, asks): (&'a Typed, (String, String)),
-        requests: impl Fn() -> String,
+        (typed, warnings): (&'a Fields, (String, String)),
+        next_id: impl Fn() -> String,
     ) -> Self {
         let words = frame.words;
-        let corrections = evening.corrections().iter().map(|found| Change {
-            proposal: Proposal::new(found, evening, words),
-            doubts: if found.is_waiting() { new_doubts(evening, &found.correction, words) } else { String::new() },
-            confirmed: found.confirmed.is_some(),
-            rejected: found.rejected.clone(),
-            may_confirm: person.role == Role::Chair && found.by != person.id,
-            may_reject: person.role == Role::Chair && found.is_waiting(),
-            request: requests(),
+        let corrections = night.corrections().iter().map(|proposal| CorrectionRow {
+            proposal: ProposalView::new(proposal, night, words),
+            anomalies: if proposal.is_pending() {
+                new_anomalies(night, &proposal.correction, words)
+            } else {
+                String::new()
+            },
+            status: match &proposal.status {
+                Status::Pending if night.person(&proposal.by).is_some_and(|by| by.role == Role::Chair) => {
+                    tr!(words, "desk-to-confirm-secretary")
+                }
+                Status::Pending => tr!(words, "desk-to-confirm"),
+                Status::Confirmed(..) => tr!(words, "desk-confirmed"),
+                Status::Rejected(reason) => tr!(words, "desk-rejected", reason),
+                Status::Withdrawn => tr!(words, "desk-withdrawn"),
+            },
+            may_review: proposal.is_pending() && night.check_reviewer(person, proposal).is_ok(),
+            may_withdraw: proposal.is_pending() && proposal.by == person.id,
+            request_id: next_id(),
         });
-        let has_result = evening.is_closed() && !evening.records().is_empty();
-        let contests = evening.definition().into_iter().flat_map(|definition| &definition.election.contests);
+        let has_result = night.is_closed() && !night.records().is_empty();
+        let contests = night.definition().into_iter().flat_map(|definition| &definition.election.contests);
         Self {
-            request: requests(),
+            request_id: next_id(),
             corrections: corrections.collect(),
-            sheet: sheet.filter(|_| has_result).and_then(|sheet| Wrong::of(evening, sheet, &frame)),
+            sheet: sheet.filter(|_| has_result).and_then(|sheet| CorrectionForm::new(night, sheet, &frame)),
             has_result,
             contests: contests.map(|one| (one.id.clone(), one.title.get(words.language()).to_owned())).collect(),
             typed,
-            asks,
+            warnings,
             frame,
         }
     }
 }
 
-/// What a correction would make doubtful that is not so now.
-fn new_doubts(evening: &Evening, correction: &Correction, words: &Words) -> String {
-    let doubts = evening.doubts_of_correction(correction);
-    words.doubts(&doubts, evening).join(" ")
+/// Returns the anomalies that a correction would introduce.
+fn new_anomalies(night: &ElectionNight, correction: &Correction, words: &Words) -> String {
+    let anomalies = night.correction_anomalies(correction);
+    words.anomalies(&anomalies, night).join(" ")
 }
 
-impl Wrong {
-    fn of(evening: &Evening, sheet: &SheetId, frame: &Frame) -> Option<Self> {
-        let (form, figures) = (evening.definition()?.form(sheet)?, evening.figures(sheet)?);
-        let accounts = form.accounts.iter().map(|account| (account.name(), frame.words.account(*account)));
-        let options = form.options.iter().map(|option| {
-            let name = option.name.get(frame.words.language()).to_owned();
-            (option.id.as_str(), name)
-        });
-        let lines = accounts.chain(options);
+impl CorrectionForm {
+    fn new(night: &ElectionNight, sheet: &SheetId, frame: &Frame) -> Option<Self> {
+        let (form, figures) = (night.definition()?.form(sheet)?, night.figures(sheet)?);
+        let lines = frame.words.lines(form).into_iter();
         Some(Self {
             station: sheet.station.clone(),
-            contest: title(evening, &sheet.contest, frame.words),
+            contest: title(night, &sheet.contest, frame.words),
             contest_id: sheet.contest.clone(),
             lines: lines.map(|(line, name)| (line.to_owned(), name, figure(figures.get(line).copied()))).collect(),
         })

@@ -1,48 +1,48 @@
-//! The count so far: for the chair and the secretary, before a decision, and for the hall.
+//! The current standings, for the commission and for the hall.
 
 use askama::Template;
+use saylau_i18n::tr;
 use saylau_report::{Race, Rest};
 use saylau_tally::outcome::Outcome;
-use saylau_tally::text::Id;
 
 use super::Frame;
 use crate::words::Words;
 
-/// So many missing stations of a constituency are named.
-const NAMED: usize = 10;
+/// The number of missing stations to list for each constituency.
+const MAX_LISTED: usize = 10;
 
-/// So many lines of a ballot paper can be read from the back of a hall; the others are added up.
-const IN_THE_HALL: usize = 8;
+/// The number of ballot options shown in the hall. The others are summed.
+const MAX_HALL_LINES: usize = 8;
 
-/// Who looks at the count, which says how much of an outcome is told.
+/// The viewer of the standings, which determines when an outcome is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Watcher {
-    /// The chair or the secretary: an outcome is told once no missing station can change it.
+pub(crate) enum Audience {
+    /// The chair or the secretary, who see an outcome once no missing station can change it.
     Commission,
-    /// The chair, who is about to decide: the outcome is told as the figures are.
+    /// The chair on the Close page, who always sees the outcome of the current figures.
     Deciding,
-    /// The hall: nobody is elected there before a result says so.
+    /// The public, who see a winner only after certification.
     Hall,
 }
 
-/// The count in words.
+/// The standings of all constituencies.
 #[derive(Default)]
 pub(crate) struct Count {
     pub(super) standings: Vec<Standing>,
-    /// Whether the last result is of these figures.
+    /// Whether the last result has these figures.
     pub(super) is_result: bool,
-    /// Why there is no count.
-    pub(super) failed: Option<String>,
+    /// The error, if counting failed.
+    pub(super) failure: Option<String>,
 }
 
-/// A constituency in words.
+/// The standing of one constituency.
 pub(super) struct Standing {
     pub(super) place: String,
     pub(super) stations: String,
     pub(super) lines: Vec<Line>,
     pub(super) lead: Option<String>,
     pub(super) outcome: Option<String>,
-    /// What the missing stations can do.
+    /// The missing stations and their possible effect.
     pub(super) rest: Option<String>,
     /// Whether they may change the outcome.
     pub(super) is_open: bool,
@@ -56,7 +56,7 @@ pub(super) struct Line {
     pub(super) permille: u64,
 }
 
-/// The count for the chair and the secretary.
+/// The standings for the chair and the secretary.
 #[derive(Template)]
 #[template(path = "count.html")]
 pub(crate) struct CountPage<'a> {
@@ -64,7 +64,7 @@ pub(crate) struct CountPage<'a> {
     pub count: Count,
 }
 
-/// The count for a projector.
+/// The standings for a projector.
 #[derive(Template)]
 #[template(path = "hall.html")]
 pub(crate) struct HallPage<'a> {
@@ -73,50 +73,52 @@ pub(crate) struct HallPage<'a> {
 }
 
 impl Count {
-    /// The count as somebody is told it.
-    pub(crate) fn of(races: &[Race], is_result: bool, watcher: Watcher, words: &Words) -> Self {
-        let standings = races.iter().map(|race| Standing::of(race, is_result, watcher, words)).collect();
-        Self { standings, is_result, failed: None }
+    /// Formats the standings for an audience.
+    pub(crate) fn new(races: &[Race], is_result: bool, audience: Audience, words: &Words) -> Self {
+        let standings = races.iter().map(|race| Standing::new(race, is_result, audience, words)).collect();
+        Self { standings, is_result, failure: None }
     }
 
-    /// No count, and why.
-    pub(crate) fn failed(why: String) -> Self {
-        Self { failed: Some(why), ..Self::default() }
+    /// Creates empty standings with an error message.
+    pub(crate) fn failure(why: String) -> Self {
+        Self { failure: Some(why), ..Self::default() }
     }
 
-    /// Whether stations that are missing may change an outcome.
+    /// Returns `true` if missing stations may change an outcome.
     pub(crate) fn is_open(&self) -> bool {
         self.standings.iter().any(|standing| standing.is_open)
     }
 }
 
 impl Standing {
-    fn of(race: &Race, is_result: bool, watcher: Watcher, words: &Words) -> Self {
+    fn new(race: &Race, is_result: bool, audience: Audience, words: &Words) -> Self {
         let all = race.counted.saturating_add(u64::try_from(race.missing.len()).unwrap_or(u64::MAX));
         let is_counted = race.counted > 0;
         let is_open = matches!(race.rest, Rest::CanChange(_) | Rest::Unknown);
-        let outcome = match watcher {
+        let outcome = match audience {
             _ if !is_counted => None,
             _ if is_result => Some(race.said.clone()),
-            Watcher::Commission if is_open => None,
-            Watcher::Commission | Watcher::Deciding => Some(words.about("count-as-they-are", &race.said)),
-            // Where leading is not enough, the lead alone would mislead.
-            Watcher::Hall => match race.outcome {
-                Outcome::Runoff { .. } => Some(words.say("hall-runoff").to_owned()),
-                Outcome::NotValid => Some(words.say("hall-no-quorum").to_owned()),
+            Audience::Commission if is_open => None,
+            Audience::Commission | Audience::Deciding => {
+                Some(tr!(words, "desk-count-current-outcome", outcome = race.said))
+            }
+            // The lead alone would mislead if it is not enough to win.
+            Audience::Hall => match race.outcome {
+                Outcome::Runoff { .. } => Some(tr!(words, "desk-hall-runoff")),
+                Outcome::NotValid => Some(tr!(words, "desk-hall-no-quorum")),
                 Outcome::RepeatElection | Outcome::NotElected | Outcome::NotDistributed | Outcome::NotAdopted => {
-                    Some(words.say("hall-not-enough").to_owned())
+                    Some(tr!(words, "desk-hall-not-enough"))
                 }
                 _ => None,
             },
         };
-        // Without a count the sentence says that no station has reported, but Close lists those that await an entry.
-        let has_lead = if is_counted { !is_result } else { watcher != Watcher::Deciding };
-        let flags = race.flags.iter().filter(|_| watcher != Watcher::Hall && outcome.is_some());
+        // Without figures, the lead says that no station has reported, which is untrue if one awaits an entry.
+        let has_lead = if is_counted { !is_result } else { audience != Audience::Deciding };
+        let flags = race.flags.iter().filter(|_| audience != Audience::Hall && outcome.is_some());
         Self {
             place: race.place.clone(),
-            stations: words.with("count-stations", &[&words.figure(race.counted), &words.figure(all)]),
-            lines: lines(race, watcher, words),
+            stations: tr!(words, "desk-count-stations", counted = race.counted, total = all),
+            lines: lines(race, audience, words),
             lead: has_lead.then(|| race.lead.clone()),
             rest: rest(race, is_result, words),
             is_open,
@@ -126,23 +128,28 @@ impl Standing {
     }
 }
 
-/// Which stations are missing, and what their voters can do.
+/// Describes the missing stations, and whether their voters can change the outcome.
 fn rest(race: &Race, is_result: bool, words: &Words) -> Option<String> {
-    let mut named: Vec<&str> = race.missing.iter().take(NAMED).map(Id::as_str).collect();
-    named.extend((race.missing.len() > NAMED).then_some("…"));
-    let missing = (!named.is_empty()).then(|| words.about("count-missing", &named.join(", ")));
+    let more = if race.missing.len() > MAX_LISTED { ", …" } else { "" };
+    let named = words.stations(race.missing.iter().take(MAX_LISTED)) + more;
+    let missing = match race.missing.len() {
+        0 => None,
+        1 => Some(tr!(words, "desk-count-missing-one", station = named)),
+        _ => Some(tr!(words, "desk-count-missing", stations = named)),
+    };
     let can = match race.rest {
-        Rest::CanChange(voters) if is_result => Some(words.number("count-could-change", voters)),
-        Rest::CanChange(voters) => Some(words.number("count-can-change", voters)),
-        Rest::CannotChange(voters) => Some(words.number("count-cannot-change", voters)),
-        Rest::Unknown if race.counted > 0 => Some(words.say("count-unknown").to_owned()),
+        Rest::CanChange(voters) if is_result => Some(tr!(words, "desk-count-could-change", voters)),
+        Rest::CanChange(voters) => Some(tr!(words, "desk-count-can-change", voters)),
+        Rest::CannotChange(voters) => Some(tr!(words, "desk-count-cannot-change", voters)),
+        Rest::Unknown if race.counted > 0 => Some(tr!(words, "desk-count-unknown")),
         Rest::Unknown | Rest::AllIn => None,
     };
     missing.into_iter().chain(can).reduce(|missing, can| format!("{missing} {can}"))
 }
 
-fn lines(race: &Race, watcher: Watcher, words: &Words) -> Vec<Line> {
-    let shown = if watcher == Watcher::Hall && race.lines.len() > IN_THE_HALL + 2 { IN_THE_HALL } else { usize::MAX };
+fn lines(race: &Race, audience: Audience, words: &Words) -> Vec<Line> {
+    let shown =
+        if audience == Audience::Hall && race.lines.len() > MAX_HALL_LINES + 2 { MAX_HALL_LINES } else { usize::MAX };
     let (mut lines, mut others) = (Vec::new(), None);
     for (at, line) in race.lines.iter().enumerate() {
         if at < shown || line.is_against_all {
@@ -152,7 +159,7 @@ fn lines(race: &Race, watcher: Watcher, words: &Words) -> Vec<Line> {
             others = Some(line.votes.saturating_add(others.unwrap_or(0)));
         }
     }
-    let name = words.say("hall-others").to_owned();
+    let name = tr!(words, "desk-hall-others");
     lines.extend(others.map(|votes| Line { name, votes: words.figure(votes), share: String::new(), permille: 0 }));
     lines
 }

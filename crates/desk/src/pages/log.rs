@@ -1,11 +1,13 @@
-//! The log in words. It says who did what and never what was typed.
+//! The log page, which shows who did what but never the entered figures.
 
 use askama::Template;
+use saylau_i18n::tr;
+use saylau_i18n::wording::Names;
 
 use super::{Frame, title};
-use crate::evening::{Deed, Evening, Event, SheetId};
+use crate::night::{Action, ElectionNight, Event, SheetId};
 
-/// The log.
+/// The log page.
 #[derive(Template)]
 #[template(path = "log.html")]
 pub struct Log<'a> {
@@ -21,54 +23,70 @@ struct Entry {
 }
 
 impl<'a> Log<'a> {
-    /// The events with their numbers, in the order given.
-    pub fn of(frame: Frame<'a>, evening: &Evening, events: &[(u64, Event)]) -> Self {
+    /// Creates the page from numbered events.
+    pub fn new(frame: Frame<'a>, night: &ElectionNight, events: &[(u64, Event)]) -> Self {
         let rows = events.iter().map(|(number, event)| Entry {
             number: *number,
             time: event.at.time().to_string(),
-            name: evening.name_of(&event.by).to_owned(),
-            what: what(event, evening, &frame),
+            name: night.name_of(&event.by).to_owned(),
+            what: what(event, night, &frame),
         });
         Self { rows: rows.collect(), frame }
     }
 }
 
-fn what(event: &Event, evening: &Evening, frame: &Frame) -> String {
+fn what(event: &Event, night: &ElectionNight, frame: &Frame) -> String {
     let words = frame.words;
-    let sheet = |sheet: &SheetId| format!("{} {}", sheet.station, title(evening, &sheet.contest, words));
-    let with = |said: String, reason: &str| if reason.is_empty() { said } else { format!("{said}. {reason}") };
-    match &event.deed {
-        Deed::Begin { .. } => words.say("did-begin").to_owned(),
-        Deed::Invite(person) => words.about("did-invite", &person.name),
-        Deed::Receive { station, contests, reason } => {
-            let titles: Vec<String> = contests.iter().map(|contest| title(evening, contest, words)).collect();
-            with(words.about("did-receive", &format!("{station} {}", titles.join(", "))), reason)
+    let sheet = |sheet: &SheetId| format!("{} {}", sheet.station, title(night, &sheet.contest, words));
+    let with = |text: String, reason: &str| if reason.is_empty() { text } else { format!("{text}. {reason}") };
+    match &event.action {
+        Action::SetUp { .. } => tr!(words, "desk-event-setup"),
+        Action::AddPerson(person) => tr!(words, "desk-event-add-person", name = person.name),
+        Action::Receive { station, contests, reason } => {
+            let titles: Vec<String> = contests.iter().map(|contest| title(night, contest, words)).collect();
+            with(tr!(words, "desk-event-receive", sheet = format!("{station} {}", titles.join(", "))), reason)
         }
-        Deed::Read { sheet: read, .. } => words.about("did-read", &sheet(read)),
-        Deed::SendBack { sheet: back, reason } => with(words.about("did-send-back", &sheet(back)), reason),
-        Deed::Accept { sheet: accepted, reason, .. } => with(words.about("did-accept", &sheet(accepted)), reason),
-        Deed::GoWithout { sheets, reason } => {
-            let stations: Vec<&str> = sheets.iter().map(|sheet| sheet.station.as_str()).collect();
-            with(words.about("did-go-without", &stations.join(", ")), reason)
+        Action::Enter { sheet: read, .. } => tr!(words, "desk-event-enter", sheet = sheet(read)),
+        Action::SendBack { sheet: back, reason } => {
+            with(tr!(words, "desk-event-send-back", sheet = sheet(back)), reason)
         }
-        Deed::AcceptFound { contest, reason, .. } => {
-            let contest = contest.as_ref().map_or_default(|contest| title(evening, contest, words));
-            with(words.about("did-accept", &contest), reason)
+        Action::Accept { sheet: accepted, reason, .. } => {
+            with(tr!(words, "desk-event-accept", subject = sheet(accepted)), reason)
         }
-        Deed::Enlist { stations } => {
-            let stations: Vec<&str> = stations.iter().map(|station| station.id.as_str()).collect();
-            words.about("did-enlist", &stations.join(", "))
+        Action::AcceptMissing { sheets, reason } => with(
+            tr!(
+                words,
+                "desk-event-accept-missing",
+                stations = words.stations(sheets.iter().map(|sheet| &sheet.station))
+            ),
+            reason,
+        ),
+        Action::AcceptFinding { contest, reason, .. } => {
+            let contest = contest.as_ref().map_or_default(|contest| title(night, contest, words));
+            with(tr!(words, "desk-event-accept", subject = contest), reason)
         }
-        Deed::Strike { station, reason } => with(words.about("did-strike", station.as_str()), reason),
-        Deed::Decide { chosen, .. } => {
-            let chosen: Vec<&str> = chosen.iter().map(saylau_tally::text::Id::as_str).collect();
-            words.about("did-decide", &chosen.join(", "))
+        Action::AddStations { stations } => {
+            tr!(words, "desk-event-add-stations", stations = words.stations(stations.iter().map(|station| &station.id)))
         }
-        Deed::Close => words.say("did-close").to_owned(),
-        Deed::Reopen { reason } => words.about("did-reopen", reason),
-        Deed::Certify { record } => words.about("did-certify", record.get(..8).unwrap_or(record)),
-        Deed::Correct(correction) => with(words.about("did-correct", &sheet(&correction.sheet)), &correction.reason),
-        Deed::Confirm(correction) => words.about("did-confirm", &sheet(&correction.sheet)),
-        Deed::Reject { correction, reason } => with(words.about("did-reject", &sheet(&correction.sheet)), reason),
+        Action::RemoveStation { station, reason } => {
+            with(tr!(words, "desk-event-remove-station", station = station.as_str()), reason)
+        }
+        Action::Decide { contest, constituency, chosen, ruling, .. } => {
+            let chosen = night.definition().map_or_default(|definition| {
+                Names::new(&definition.election, contest, constituency, words).choices(chosen)
+            });
+            with(tr!(words, "desk-event-decide", chosen), &ruling.as_ref().map_or_default(ToString::to_string))
+        }
+        Action::Close => tr!(words, "desk-event-close"),
+        Action::Reopen { reason } => tr!(words, "desk-event-reopen", reason),
+        Action::Certify { record } => tr!(words, "desk-event-certify", digest = record.get(..8).unwrap_or(record)),
+        Action::Correct(correction) => {
+            with(tr!(words, "desk-event-correct", sheet = sheet(&correction.sheet)), &correction.reason)
+        }
+        Action::Withdraw(correction) => tr!(words, "desk-event-withdraw", sheet = sheet(&correction.sheet)),
+        Action::Confirm(correction) => tr!(words, "desk-event-confirm", sheet = sheet(&correction.sheet)),
+        Action::Reject { correction, reason } => {
+            with(tr!(words, "desk-event-reject", sheet = sheet(&correction.sheet)), reason)
+        }
     }
 }

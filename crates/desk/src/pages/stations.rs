@@ -1,52 +1,53 @@
-//! The register during the evening, and blank protocols of it to print.
+//! The pages for changing the register and for printing blank protocols.
 
 use askama::Template;
+use saylau_i18n::tr;
 
 use super::Frame;
-use crate::evening::{Definition, Evening, State, Station};
+use crate::night::{Definition, ElectionNight, State, Station};
 
-/// Stations that are added, and those that are none.
+/// The page for adding and removing stations.
 #[derive(Template)]
 #[template(path = "stations.html")]
 pub struct Stations<'a> {
     frame: Frame<'a>,
-    request: String,
-    second_request: String,
-    /// What was typed, where something in it cannot be so.
+    request_id: String,
+    second_request_id: String,
+    /// The rejected input.
     typed: String,
-    mistakes: Vec<String>,
+    errors: Vec<String>,
     closed: bool,
-    /// Those that were added and of which nothing has come: they can be taken off again.
+    /// The added stations that have no papers and can be removed.
     added: Vec<&'a Station>,
 }
 
 impl<'a> Stations<'a> {
-    /// The page. `requests` gives a new number for each form.
-    pub fn of(
+    /// Creates the page. `next_id` generates a request ID for each form.
+    pub fn new(
         frame: Frame<'a>,
-        evening: &'a Evening,
+        night: &'a ElectionNight,
         typed: &str,
-        mistakes: Vec<String>,
-        requests: impl Fn() -> String,
+        errors: Vec<String>,
+        next_id: impl Fn() -> String,
     ) -> Self {
-        let nothing_of = |station: &&Station| {
-            let mut sheets = evening.sheets().iter().filter(|(sheet, _)| sheet.station == station.id);
+        let has_no_papers = |station: &&Station| {
+            let mut sheets = night.sheets().iter().filter(|(sheet, _)| sheet.station == station.id);
             sheets.all(|(_, sheet)| sheet.state() == State::Awaited)
         };
-        let added = evening.enlisted().iter().filter_map(|id| evening.definition()?.station(id));
+        let added = night.added_stations().iter().filter_map(|id| night.definition()?.station(id));
         Self {
-            request: requests(),
-            second_request: requests(),
+            request_id: next_id(),
+            second_request_id: next_id(),
             typed: typed.to_owned(),
-            mistakes,
-            closed: evening.is_closed(),
-            added: added.filter(nothing_of).collect(),
+            errors,
+            closed: night.is_closed(),
+            added: added.filter(has_no_papers).collect(),
             frame,
         }
     }
 }
 
-/// Blank protocols, a page each.
+/// Blank protocols, one per page.
 #[derive(Template)]
 #[template(path = "blank.html")]
 pub struct Blank<'a> {
@@ -55,7 +56,7 @@ pub struct Blank<'a> {
     sheets: Vec<BlankSheet<'a>>,
 }
 
-/// A protocol before anybody wrote into it.
+/// A blank protocol.
 struct BlankSheet<'a> {
     station: &'a Station,
     contest: String,
@@ -65,15 +66,15 @@ struct BlankSheet<'a> {
 }
 
 impl<'a> Blank<'a> {
-    /// The protocols of these stations.
-    pub fn of(frame: Frame<'a>, definition: &'a Definition, of: impl Fn(&Station) -> bool) -> Self {
+    /// Creates the protocols of the stations that match `include`.
+    pub fn new(frame: Frame<'a>, definition: &'a Definition, include: impl Fn(&Station) -> bool) -> Self {
         let words = frame.words;
         let sheets = definition.sheets().filter_map(|sheet| {
-            let station = definition.station(&sheet.station).filter(|station| of(station))?;
+            let station = definition.station(&sheet.station).filter(|station| include(station))?;
             let form = definition.form(&sheet)?;
             Some(BlankSheet {
                 contest: definition.election.contest(&sheet.contest)?.title.get(words.language()).to_owned(),
-                voters: station.on_list.map_or_default(|voters| words.number("voters", voters)),
+                voters: station.on_list.map_or_default(|voters| tr!(words, "desk-voters", voters)),
                 accounts: form.accounts.iter().map(|account| words.account(*account)).collect(),
                 options: form.options.iter().map(|option| option.name.get(words.language()).to_owned()).collect(),
                 station,

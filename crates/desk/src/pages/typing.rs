@@ -1,42 +1,43 @@
-//! Receiving a paper, and typing it.
+//! The pages for receiving and typing a paper.
 
 use askama::Template;
+use saylau_i18n::tr;
 use saylau_tally::text::Id;
 
-use super::{Frame, Typed, query, title};
-use crate::evening::{Evening, Figures, SheetId, State, Station};
+use super::{Fields, Frame, query, title};
+use crate::night::{ElectionNight, Figures, SheetId, State, Station};
 
-/// Notes that a station's papers are here.
+/// The page that records the arrival of a station's papers.
 #[derive(Template)]
 #[template(path = "receive.html")]
 pub struct Receive<'a> {
     frame: Frame<'a>,
-    request: String,
+    request_id: String,
     station: Option<&'a Station>,
     voters: String,
-    sheets: Vec<Brought>,
+    sheets: Vec<ContestCheckbox>,
     any_here: bool,
 }
 
-/// A protocol that somebody may have brought.
-struct Brought {
+/// The checkbox for one contest's protocol.
+struct ContestCheckbox {
     id: Id,
     title: String,
     waits: bool,
 }
 
 impl<'a> Receive<'a> {
-    /// The page for a station, or the one that asks for its number.
-    pub fn of(frame: Frame<'a>, evening: &'a Evening, station: Option<&'a Station>, request: String) -> Self {
-        let (words, definition) = (frame.words, evening.definition());
+    /// Creates the page for a station or, without one, the form that asks for its number.
+    pub fn new(frame: Frame<'a>, night: &'a ElectionNight, station: Option<&'a Station>, request_id: String) -> Self {
+        let (words, definition) = (frame.words, night.definition());
         let contests = station.zip(definition).map(|(station, definition)| definition.contests_at(station));
         let sheet = |contest: &Id, station: &Station| {
-            evening.sheets().get(&SheetId { station: station.id.clone(), contest: contest.clone() })
+            night.sheets().get(&SheetId { station: station.id.clone(), contest: contest.clone() })
         };
-        let sheets: Vec<Brought> = contests
+        let sheets: Vec<ContestCheckbox> = contests
             .into_iter()
             .flatten()
-            .map(|contest| Brought {
+            .map(|contest| ContestCheckbox {
                 id: contest.id.clone(),
                 title: contest.title.get(words.language()).to_owned(),
                 waits: station
@@ -46,9 +47,9 @@ impl<'a> Receive<'a> {
             .collect();
         let voters = station.and_then(|station| station.on_list);
         Self {
-            request,
+            request_id,
             station,
-            voters: voters.map_or_default(|voters| words.number("voters", voters)),
+            voters: voters.map_or_default(|voters| tr!(words, "desk-voters", voters)),
             any_here: sheets.iter().any(|sheet| !sheet.waits),
             sheets,
             frame,
@@ -56,7 +57,7 @@ impl<'a> Receive<'a> {
     }
 }
 
-/// Asks which of a station's protocols is typed.
+/// The page that asks which of a station's protocols to type.
 #[derive(Template)]
 #[template(path = "choose.html")]
 pub struct Choose<'a> {
@@ -66,30 +67,32 @@ pub struct Choose<'a> {
 }
 
 impl<'a> Choose<'a> {
-    /// The page for these sheets of a station.
-    pub fn of(frame: Frame<'a>, evening: &Evening, station: &'a Station, sheets: &[SheetId]) -> Self {
+    /// Creates the page.
+    pub fn new(frame: Frame<'a>, night: &ElectionNight, station: &'a Station, sheets: &[SheetId]) -> Self {
         let words = frame.words;
-        let sheets = sheets.iter().map(|sheet| (query(sheet), title(evening, &sheet.contest, words)));
+        let sheets = sheets.iter().map(|sheet| (query(sheet), title(night, &sheet.contest, words)));
         Self { station, sheets: sheets.collect(), frame }
     }
 }
 
-/// A sheet to be typed: the lines of the paper in its order.
+/// The entry form, with the lines in the order of the paper.
 #[derive(Template)]
-#[template(path = "type.html")]
-pub struct Type<'a> {
+#[template(path = "entry.html")]
+pub struct EntryForm<'a> {
     frame: Frame<'a>,
-    request: String,
+    request_id: String,
     station: &'a Station,
     contest: String,
     contest_id: Id,
-    /// From which paper, 1 for the first.
+    /// The number of the paper, starting at 1.
     paper: usize,
     third: bool,
+    /// Why the sheet is being typed again.
+    retype: Option<String>,
     lines: Vec<Line>,
-    /// What is doubtful in what was typed.
-    said: String,
-    /// By what it is known that the person was told.
+    /// The warnings about the input.
+    text: String,
+    /// The digests of the warnings already shown.
     seen: String,
 }
 
@@ -104,69 +107,71 @@ struct Line {
     focus: bool,
 }
 
-/// What was typed of a sheet, as it is shown again.
-pub struct Before<'a> {
-    /// The fields as they were typed.
-    pub typed: &'a Typed,
-    /// What is doubtful in them, a line a sentence.
-    pub said: String,
-    /// The digests of that; empty where the person was not asked yet.
+/// The input with which the entry form is filled.
+pub struct Draft<'a> {
+    /// The fields.
+    pub typed: &'a Fields,
+    /// The warnings about them, one per line.
+    pub text: String,
+    /// The digests of those warnings, or an empty string if none were shown.
     pub seen: String,
 }
 
-/// What the name of a field begins with that holds a line of the paper.
+/// The prefix of the field names for protocol lines.
 pub const LINE: &str = "line ";
 
-impl<'a> Type<'a> {
-    /// The form for a person who has not read the sheet; nothing where there is no paper of it. Of what others typed it holds nothing: not
-    /// their figures, and in a third reading only which lines are asked for.
-    pub fn of(
+impl<'a> EntryForm<'a> {
+    /// Creates the form, or returns `None` if there is no such sheet. It reveals nothing about other entries, except
+    /// which lines need a third one.
+    pub fn new(
         frame: Frame<'a>,
-        evening: &'a Evening,
+        night: &'a ElectionNight,
         sheet: &SheetId,
-        before: Before,
-        request: String,
+        draft: Draft,
+        request_id: String,
     ) -> Option<Self> {
         let words = frame.words;
-        let definition = evening.definition()?;
+        let definition = night.definition()?;
         let (station, form) = (definition.station(&sheet.station)?, definition.form(sheet)?);
-        let state = evening.sheets().get(sheet)?;
+        let state = night.sheets().get(sheet)?;
         let mut lines: Vec<Line> = Vec::new();
-        for name in evening.lines_to_type(sheet) {
+        let wanted = night.lines_to_type(sheet);
+        for (name, title) in words.lines(form).into_iter().filter(|(name, _)| wanted.iter().any(|line| line == name)) {
             let number = form.options.iter().position(|option| option.id.as_str() == name);
-            let option = number.and_then(|number| form.options.get(number));
-            let account = form.accounts.iter().find(|account| account.name() == name);
-            let title = match (option, account) {
-                (Some(option), _) => option.name.get(words.language()).to_owned(),
-                (None, Some(account)) => words.account(*account),
-                (None, None) => name.clone(),
-            };
-            let first_vote = option.is_some() && !lines.iter().any(|line| line.number.is_some());
-            let typed = before.typed.get(&format!("{LINE}{name}")).to_owned();
-            lines.push(Line { name, title, typed, number: number.map(|at| at + 1), first_vote, focus: false });
+            let first_vote = number.is_some() && !lines.iter().any(|line| line.number.is_some());
+            let typed = draft.typed.get(&format!("{LINE}{name}")).to_owned();
+            lines.push(Line {
+                name: name.to_owned(),
+                title,
+                typed,
+                number: number.map(|at| at + 1),
+                first_vote,
+                focus: false,
+            });
         }
-        // Where the person was asked about something, the answer comes first.
+        // After a warning, the confirmation button gets the focus instead.
         let next = lines.iter().position(|line| line.typed.is_empty()).unwrap_or(0);
         if let Some(line) = lines.get_mut(next) {
-            line.focus = before.seen.is_empty();
+            line.focus = draft.seen.is_empty();
         }
         Some(Self {
-            request,
+            request_id,
             station,
-            contest: title(evening, &sheet.contest, words),
+            contest: title(night, &sheet.contest, words),
             contest_id: sheet.contest.clone(),
             paper: state.papers.len(),
             third: state.state() == State::Differs,
+            retype: words.retype_notice(night, sheet),
             lines,
-            said: before.said,
-            seen: before.seen,
+            text: draft.text,
+            seen: draft.seen,
             frame,
         })
     }
 }
 
-/// The figures of the fields that are filled in; the first field that holds something else than digits is an error.
-pub fn figures(typed: &Typed) -> Result<Figures, String> {
+/// Parses the non-empty lines. Returns the ID of the first invalid line as the error.
+pub fn figures(typed: &Fields) -> Result<Figures, String> {
     let lines = typed.0.iter().filter_map(|(name, value)| Some((name.strip_prefix(LINE)?, value)));
     let digits = lines.map(|(line, value)| (line, value.replace([' ', '\u{a0}', '\u{202f}'], "")));
     let filled = digits.filter(|(_, value)| !value.is_empty());

@@ -1,41 +1,30 @@
-//! Codes on slips of paper, and cookies. The database has only their digests.
+//! Sign-in codes and session secrets. The database stores only their digests.
 
-use saylau_i18n::message::{Message, ToMessage, msg};
+use saylau_i18n::message::{Message, msg};
 use saylau_record::digest::sha256;
 
-/// The letters of a code: without those that look like others.
-const LETTERS: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
+/// The alphabet of codes, without easily confused letters.
+const ALPHABET: &[u8; 32] = b"0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
-/// The machine gives no random numbers, and without them nobody can be let in.
-#[derive(Clone, Copy, Debug, thiserror::Error)]
-#[error("{}", self.to_message())]
-pub struct NoRandom;
-
-impl ToMessage for NoRandom {
-    fn to_message(&self) -> Message {
-        msg!("no-random-source")
-    }
-}
-
-fn random<const N: usize>() -> Result<[u8; N], NoRandom> {
+fn random<const N: usize>() -> Result<[u8; N], Message> {
     let mut bytes = [0; N];
-    getrandom::fill(&mut bytes).map_err(|_| NoRandom)?;
+    getrandom::fill(&mut bytes).map_err(|_| msg!("no-random-source"))?;
     Ok(bytes)
 }
 
-/// A new code of 60 random bits, as it stands on a slip.
-pub(super) fn new_code() -> Result<String, NoRandom> {
-    let letters = random::<12>()?.map(|byte| char::from(LETTERS[usize::from(byte % 32)]));
+/// Generates a code of 60 random bits, formatted for a slip.
+pub(super) fn new_code() -> Result<String, Message> {
+    let letters = random::<12>()?.map(|byte| char::from(ALPHABET[usize::from(byte % 32)]));
     Ok(letters.chunks(4).map(|part| part.iter().collect::<String>()).collect::<Vec<_>>().join("-"))
 }
 
-/// A new secret of 256 random bits: a cookie, or the number of a request.
-pub(super) fn new_secret() -> Result<String, NoRandom> {
+/// Generates 256 random bits for a cookie or a request ID.
+pub(super) fn new_secret() -> Result<String, Message> {
     Ok(sha256(&random::<32>()?))
 }
 
-/// The digest of a code however it is typed: small letters, without dashes, with an O for a nought.
-pub(super) fn digest_of_code(typed: &str) -> String {
+/// Returns the digest of a code, ignoring case, separators and look-alike letters.
+pub(super) fn code_digest(typed: &str) -> String {
     let letters = typed.to_uppercase().replace('O', "0").replace(['I', 'L'], "1");
     sha256(letters.chars().filter(char::is_ascii_alphanumeric).collect::<String>().as_bytes())
 }
@@ -45,11 +34,11 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_code_is_known_however_it_is_typed() {
+    fn code_digest_ignores_case_and_separators() {
         let code = new_code().unwrap();
         assert_eq!(code.len(), 14);
         assert_ne!(code, new_code().unwrap());
-        assert_eq!(digest_of_code(&code.to_lowercase().replace('-', " ")), digest_of_code(&code));
-        assert_eq!(digest_of_code("oil0"), digest_of_code("0110"));
+        assert_eq!(code_digest(&code.to_lowercase().replace('-', " ")), code_digest(&code));
+        assert_eq!(code_digest("oil0"), code_digest("0110"));
     }
 }

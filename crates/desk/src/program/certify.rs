@@ -1,69 +1,79 @@
-//! The result: made of the folder, as anybody can make it with `saylau certify`.
+//! Certifies the election folder in the same way as `saylau certify`.
 
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 use saylau_i18n::message::{Message, msg};
+use saylau_i18n::tr;
+use saylau_i18n::wording::{self, Names};
 use saylau_ingest::load;
 use saylau_job::announced;
-use saylau_job::{Election, Error, Input};
+use saylau_job::{Election, Input};
 use saylau_record::certification::Certification;
 use saylau_record::signatures::{SignatureFiles, Signatures};
-use saylau_report::{finding_messages, open_questions};
+use saylau_report::finding_messages;
 use saylau_tally::finding::{Finding, Severity};
-use saylau_tally::outcome::Outcome;
+use saylau_tally::outcome::{Determination, Outcome, QuestionKind};
 use saylau_tally::text::{Id, Language};
 
-use super::desk::{Desk, Failed};
-use crate::evening::{Deed, Refusal};
+use super::desk::{Desk, Failure};
 use crate::folder::{self, FolderError};
-use crate::pages::Typed;
-use crate::pages::close::{Asked, Stop, Written};
+use crate::night::{Action, Error};
+use crate::pages::Fields;
+use crate::pages::close::{Blocker, ResultSummary};
+use crate::pages::decision::DecisionForm;
+use crate::words::Words;
 
-/// The first argument by which this program is `saylau`.
+/// The first argument that makes this executable act as `saylau`.
 pub(super) const AS_SAYLAU: &str = "--as-saylau";
 
 impl Desk {
-    /// The folder of a result, 1 for the first.
+    /// Returns the folder of a result. Numbers start at 1.
     pub(super) fn result(&self, number: usize) -> PathBuf {
         self.folder.join(format!("result-{number}"))
     }
 
-    /// Certifies what is counted. What stands against it is given back, and then there is no result.
-    pub(super) fn certify(&mut self, person: &Id, request: &str, language: Language) -> Result<Vec<Stop>, Failed> {
-        if self.store.has_answered(request)? {
+    /// Certifies the current figures. If that is not possible, returns the blockers and writes no result.
+    pub(super) fn certify(
+        &mut self,
+        person: &Id,
+        request_id: &str,
+        language: Language,
+    ) -> Result<Vec<Blocker>, Failure> {
+        if self.store.has_request(request_id)? {
             return Ok(Vec::new());
         }
-        self.evening.decide(person, self.store.now()?, Deed::Certify { record: String::new() })?;
-        // A table that was open in another program when its protocol was counted has the figures of before.
-        folder::write(&self.folder, &self.evening)?;
-        let out = self.result(self.evening.records().len() + 1);
-        let record = match certified(&self.folder, &out, language) {
+        self.night.decide(person, self.store.now()?, Action::Certify { record: String::new() })?;
+        // A table may be stale if another program had it open when it was last written.
+        folder::write(&self.folder, &self.night)?;
+        let out = self.result(self.night.records().len() + 1);
+        let record = match write_result(&self.folder, &out, language) {
             Ok(Ok(record)) => record,
-            Ok(Err(stops)) => return Ok(stops),
-            Err(error) => return Ok(failed(&error, language)),
+            Ok(Err(blockers)) => return Ok(blockers),
+            Err(error) => return Ok(error_blockers(&error, language)),
         };
-        self.does(person, request, Deed::Certify { record })?;
+        self.perform(person, request_id, Action::Certify { record })?;
         Ok(Vec::new())
     }
 
-    /// The questions that are still open once the commission has answered one. Nothing is written.
-    pub(super) fn open_questions(&self, language: Language) -> Vec<Stop> {
-        if !self.evening.is_closed() || self.evening.is_certified() || self.evening.decisions().is_empty() {
+    /// Returns the open questions, and the finding of a rejected acceptance in `form`. Writes nothing.
+    pub(super) fn open_questions(&self, form: &Fields, language: Language) -> Vec<Blocker> {
+        if !self.night.is_closed() || self.night.is_certified() {
             return Vec::new();
         }
         let Ok(counted) = Election::stored(Input::path(&self.folder)).count() else { return Vec::new() };
-        let mut all = counted.certification().map_or_default(|certification| stops(&certification, language));
-        all.retain(|stop| stop.question.is_some());
+        let mut all = counted.certification().map_or_default(|certification| blockers(&certification, language));
+        let is_submitted = |ids: &[String; 3]| *ids == ["code", "contest", "station"].map(|name| form.get(name));
+        all.retain(|blocker| blocker.question.is_some() || blocker.finding.as_ref().is_some_and(is_submitted));
         all
     }
 
-    /// Refuses a decision that does not answer a question of the figures, as with two names ticked for one seat.
-    pub(super) fn answers_a_question(&self, deed: Deed) -> Result<Deed, Failed> {
-        let Deed::Decide { contest, constituency, question, among, chosen, .. } = &deed else { return Ok(deed) };
+    /// Rejects a decision that does not answer an open question, such as two names for one seat.
+    pub(super) fn check_decision(&self, action: Action) -> Result<Action, Failure> {
+        let Action::Decide { contest, constituency, question, among, chosen, .. } = &action else { return Ok(action) };
         let counted = Election::stored(Input::path(&self.folder)).option("provisional", true).count();
-        let decided = counted.map_err(|error| Failed::Other(error.message().clone()))?.decided;
+        let decided = counted.map_err(|error| Failure::Other(error.message().clone()))?.decided;
         let results = decided.results().iter().filter(|result| result.contest == *contest);
         let here = results.flat_map(|result| &result.determinations).filter(|one| one.constituency == *constituency);
         let open = here.filter_map(|one| match &one.outcome {
@@ -73,28 +83,30 @@ impl Desk {
         let answered =
             decided.loaded.decisions.iter().filter(|one| (&one.contest, &one.constituency) == (contest, constituency));
         let mut all = open.chain(answered.map(|one| (one.question, &one.among, one.chosen.len() as u64)));
-        let (.., choose) = all.find(|(kind, tied, _)| kind == question && *tied == among).ok_or(Refusal::Changed)?;
-        if choose == chosen.len() as u64 { Ok(deed) } else { Err(Refusal::NobodyChosen.into()) }
+        let (.., choose) =
+            all.find(|(kind, tied, _)| kind == question && *tied == among).ok_or(Error::FiguresChanged)?;
+        if choose == chosen.len() as u64 { Ok(action) } else { Err(Error::ChoiceCount(choose).into()) }
     }
 
-    /// The acceptance of what stands against a result, as a form names it. One of nothing would stand against the result itself.
-    pub(super) fn accepts_found(&self, form: &Typed, reason: String) -> Result<Deed, Failed> {
+    /// Builds the acceptance of the finding that the form names. The finding must exist, or the acceptance would itself
+    /// block the result.
+    pub(super) fn finding_acceptance(&self, form: &Fields, reason: String) -> Result<Action, Failure> {
         let loaded = load(&self.folder, &saylau_job::load_options()).map_err(FolderError::from)?;
-        let is_it = |name, id: &Option<Id>| form.get(name) == id.as_ref().map_or("", Id::as_str);
+        let matches = |name, id: &Option<Id>| form.get(name) == id.as_ref().map_or("", Id::as_str);
         let found = loaded.findings.into_iter().find(|finding| {
             finding.severity == Severity::Blocking
                 && finding.code == form.get("code")
-                && is_it("contest", &finding.contest)
-                && is_it("station", &finding.station)
+                && matches("contest", &finding.contest)
+                && matches("station", &finding.station)
         });
-        let Finding { code, contest, station, .. } = found.ok_or(Refusal::NothingToAccept)?;
-        Ok(Deed::AcceptFound { code, contest, station, reason })
+        let Finding { code, contest, station, .. } = found.ok_or(Error::NothingToAccept)?;
+        Ok(Action::AcceptFinding { code, contest, station, reason })
     }
 
-    /// The last result; nothing where there is none, or where somebody took its folder away.
-    pub(super) fn written(&self) -> Option<Written> {
-        let number = self.evening.records().len();
-        let digest = self.evening.records().last()?.clone();
+    /// Summarises the last result. Returns `None` if there is none or its folder is gone.
+    pub(super) fn last_result(&self) -> Option<ResultSummary> {
+        let number = self.night.records().len();
+        let digest = self.night.records().last()?.clone();
         let out = self.result(number);
         let record = fs::read(out.join("record.json")).ok()?;
         let toml = fs::read(self.folder.join("election.toml")).ok()?;
@@ -110,15 +122,15 @@ impl Desk {
         let members = members.collect();
         let out = saylau_report::shell_word(&out);
         let command = format!("saylau sign {out} --key KEY --digest {digest}");
-        Some(Written { number, digest, members, command, pdf: cfg!(feature = "pdf") })
+        Some(ResultSummary { number, digest, members, command })
     }
 
-    /// The protocol of the last result, to be printed and signed.
-    pub(super) fn protocol(&self, language: Language) -> Result<Vec<u8>, Failed> {
-        let cannot = |error: std::io::Error| Failed::Other(msg!("cannot-write-protocol", error));
-        let folder = tempfile::tempdir().map_err(cannot)?;
-        let (result, pdf) = (self.result(self.evening.records().len()), folder.path().join("protocol.pdf"));
-        let output = saylau(&[
+    /// Renders the protocol of the last result as a PDF.
+    pub(super) fn protocol(&self, language: Language) -> Result<Vec<u8>, Failure> {
+        let write_error = |error: std::io::Error| Failure::Other(msg!("cannot-write-protocol", error));
+        let folder = tempfile::tempdir().map_err(write_error)?;
+        let (result, pdf) = (self.result(self.night.records().len()), folder.path().join("protocol.pdf"));
+        let output = run_saylau(&[
             "protocol".as_ref(),
             result.as_os_str(),
             "--pdf".as_ref(),
@@ -127,60 +139,81 @@ impl Desk {
             language.code().as_ref(),
         ])?;
         if !output.status.success() {
-            return Err(Failed::Other(Message::same(String::from_utf8_lossy(&output.stderr))));
+            return Err(Failure::Other(Message::same(String::from_utf8_lossy(&output.stderr))));
         }
-        fs::read(pdf).map_err(cannot)
+        fs::read(pdf).map_err(write_error)
     }
 }
 
-/// Writes the result of the election in a folder and gives the digest of its record, or else what stands against it.
-fn certified(folder: &Path, out: &Path, language: Language) -> Result<Result<String, Vec<Stop>>, Error> {
+/// Writes the result and returns the digest of its record, or returns the blockers.
+fn write_result(
+    folder: &Path,
+    out: &Path,
+    language: Language,
+) -> Result<Result<String, Vec<Blocker>>, saylau_job::Error> {
     let counted = Election::stored(Input::path(folder)).count()?;
     if counted.is_undecided()? {
-        return Ok(Err(stops(&counted.certification()?, language)));
+        return Ok(Err(blockers(&counted.certification()?, language)));
     }
     let result = counted.into_result()?;
     result.write_to(out)?;
     Ok(Ok(result.documents().record_sha256()))
 }
 
-/// The findings that nobody has accepted, and the open questions.
-fn stops(certification: &Certification, language: Language) -> Vec<Stop> {
+/// Returns the unaccepted blocking findings and the open questions.
+fn blockers(certification: &Certification, language: Language) -> Vec<Blocker> {
     let found =
         finding_messages(certification.findings, certification.acceptances, Some(certification.election), language);
     let found =
         found.into_iter().filter(|one| one.finding.severity == Severity::Blocking && !one.accepted).map(|one| {
             let (finding, name) = (one.finding, |id: &Option<Id>| id.as_ref().map_or_default(ToString::to_string));
             let finding = Some([finding.code.clone(), name(&finding.contest), name(&finding.station)]);
-            Stop { message: one.message, help: one.help, question: None, finding }
+            Blocker { message: one.message, help: one.help, question: None, finding }
         });
-    let asked = open_questions(certification, language).into_iter().map(|one| {
-        let question = (!one.among.is_empty()).then(|| Asked {
-            contest: one.contest.to_string(),
-            constituency: one.constituency.to_string(),
-            kind: one.kind.to_owned(),
-            by_lot: one.by_lot,
-            among: one.among.iter().map(ToString::to_string).collect(),
-        });
-        Stop { message: one.message, help: one.help, question, finding: None }
+    let words = &Words::new(language);
+    let questions = certification.results.iter().flat_map(|result| {
+        result.determinations.iter().filter_map(|one| open_question(certification, &result.contest, one, words))
     });
-    found.chain(asked).collect()
+    found.chain(questions).collect()
 }
 
-/// An error, after the findings that may be its cause.
-fn failed(error: &Error, language: Language) -> Vec<Stop> {
+/// Explains why a constituency is unresolved, with a form if a lot or a ruling can resolve it.
+fn open_question(
+    certification: &Certification,
+    contest: &Id,
+    determination: &Determination,
+    words: &Words,
+) -> Option<Blocker> {
+    let Determination { outcome: outcome @ Outcome::Unresolved { question }, constituency, steps, .. } = determination
+    else {
+        return None;
+    };
+    let election = certification.election;
+    let names = Names::new(election, contest, constituency, words);
+    let cause = wording::tie(determination, &names, words);
+    let cause = cause.or_else(|| Some(wording::step(steps.last()?, &names, words))).unwrap_or_default();
+    let form = (question.kind != QuestionKind::MissingFigure).then(|| {
+        let by_lot = wording::allows_lot(question, steps);
+        DecisionForm::new(election, (contest, constituency), question.kind, &question.among, by_lot, words)
+    });
+    let message = format!("{cause} {}", wording::plain_outcome(outcome, &names, words));
+    Some(Blocker { message, help: tr!(words, "desk-decide-missing-figure"), question: form, finding: None })
+}
+
+/// Converts an error into blockers, listing first the findings that may have caused it.
+fn error_blockers(error: &saylau_job::Error, language: Language) -> Vec<Blocker> {
     let certification = error.undecidable().and_then(|(decided, _)| decided.certification(false).ok());
-    let mut all = certification.map_or_default(|certification| stops(&certification, language));
-    let of_input = error.cause().downcast_ref::<saylau_sources::error::Error>();
-    let message = of_input.map_or_else(|| error.message().get(language), |error| error.message_in(language));
-    let help = of_input.and_then(|error| error.help_in(language)).unwrap_or_default();
-    all.push(Stop { message: message.to_owned(), help: help.to_owned(), question: None, finding: None });
+    let mut all = certification.map_or_default(|certification| blockers(&certification, language));
+    let input_error = error.cause().downcast_ref::<saylau_sources::error::Error>();
+    let message = input_error.map_or_else(|| error.message().get(language), |error| error.message_in(language));
+    let help = input_error.and_then(|error| error.help_in(language)).unwrap_or_default();
+    all.push(Blocker { message: message.to_owned(), help: help.to_owned(), question: None, finding: None });
     all
 }
 
-/// Runs a command of `saylau`, which this program is too.
-fn saylau(arguments: &[&std::ffi::OsStr]) -> Result<Output, Failed> {
+/// Runs a `saylau` command with this executable.
+fn run_saylau(arguments: &[&std::ffi::OsStr]) -> Result<Output, Failure> {
     let program = std::env::current_exe();
     let output = program.and_then(|program| Command::new(program).arg(AS_SAYLAU).args(arguments).output());
-    output.map_err(|error| Failed::Other(msg!("cannot-start-saylau", error)))
+    output.map_err(|error| Failure::Other(msg!("cannot-start-saylau", error)))
 }

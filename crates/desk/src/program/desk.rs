@@ -1,4 +1,4 @@
-//! One evening in a folder: whoever does something does it through here, one after the other.
+//! The state of the running desk. All actions pass through it, one at a time.
 
 use std::path::PathBuf;
 use std::time::{Duration, Instant};
@@ -6,169 +6,172 @@ use std::time::{Duration, Instant};
 use saylau_i18n::message::{Message, ToMessage};
 use saylau_tally::text::Id;
 
-use super::access::{NoRandom, digest_of_code};
-use super::copying::Copy;
-use super::store::{Store, StoreError};
-use crate::evening::{Deed, Evening, Person, Refusal, Role};
-use crate::folder::{self, FolderError};
+use super::access::code_digest;
+use super::backup::Backup;
+use super::store::Store;
+use crate::folder;
+use crate::night::{Action, ElectionNight, Error, Person, Role};
 use crate::words::Words;
 
-/// The chair, who begins the evening and is the first in the log.
+/// The ID of the chair who sets up the election.
 pub(super) const CHAIR: &str = "1";
 
-/// So many wrong codes within a minute make whoever typed them wait.
-const WRONG_CODES: usize = 5;
+/// The number of wrong codes per minute after which further attempts are rejected.
+const MAX_WRONG_CODES: usize = 5;
 
-/// Why something was not done.
-#[derive(Debug, thiserror::Error)]
-#[non_exhaustive]
-pub enum Failed {
-    /// It is against the rules of the evening.
-    #[error(transparent)]
-    Refused(#[from] Refusal),
-    /// The log cannot be written.
-    #[error(transparent)]
-    Store(#[from] StoreError),
-    /// The folder cannot be written.
-    #[error(transparent)]
-    Folder(#[from] FolderError),
-    /// There are no random numbers.
-    #[error(transparent)]
-    Random(#[from] NoRandom),
-    /// A page cannot be made, or a program not be started.
-    #[error("{0}")]
+/// The reason why a request failed.
+pub(super) enum Failure {
+    /// The rules do not allow it.
+    Refused(Error),
+    /// An I/O error or another fault.
     Other(Message),
 }
 
-impl Failed {
-    /// What went wrong, in the language of these words.
-    pub(super) fn said(&self, words: &Words) -> String {
-        let message = match self {
-            Self::Refused(refusal) => return words.refusal(refusal),
-            Self::Store(error) => error.to_message(),
-            Self::Folder(error) => error.to_message(),
-            Self::Random(error) => error.to_message(),
-            Self::Other(message) => message.clone(),
-        };
-        message.get(words.language()).to_owned()
+impl Failure {
+    /// Returns the translated message.
+    pub(super) fn message(&self, words: &Words) -> String {
+        match self {
+            Self::Refused(error) => words.error(error),
+            Self::Other(message) => message.get(words.language()).to_owned(),
+        }
     }
+}
 
-    /// An error of another crate, in all its languages.
-    pub(super) fn of(error: impl ToMessage) -> Self {
+impl From<Error> for Failure {
+    fn from(error: Error) -> Self {
+        Self::Refused(error)
+    }
+}
+
+impl<E: ToMessage> From<E> for Failure {
+    fn from(error: E) -> Self {
         Self::Other(error.to_message())
     }
 }
 
-impl From<askama::Error> for Failed {
-    fn from(error: askama::Error) -> Self {
-        Self::Other(Message::same(error.to_string()))
-    }
-}
-
-/// An evening in its folder.
+/// An open election folder.
 pub(super) struct Desk {
     /// The election's folder.
     pub folder: PathBuf,
     /// Its database.
     pub store: Store,
-    /// The evening, as the log has it.
-    pub evening: Evening,
-    /// Another folder that gets all of it too, on a stick, say.
-    copy: Option<Copy>,
-    /// Why that has not got all.
-    pub no_copy: Option<Message>,
-    /// Where a browser finds it.
+    /// The state replayed from the log.
+    pub night: ElectionNight,
+    /// The backup, if one was requested.
+    backup: Option<Backup>,
+    /// The reason why the backup is out of date.
+    pub backup_error: Option<Message>,
+    /// The URL of the desk.
     pub address: String,
-    /// The cookie of its sessions. All ports of a machine share their cookies, so two desks on it need two names.
+    /// The name of the session cookie. It includes the port, because all ports of a host share their cookies.
     pub cookie: String,
-    /// The digest of the code that the program printed when it was started, unless the chair has replaced it.
-    pub first_code: Option<String>,
-    /// Who typed a wrong code, and when.
+    /// The digest of the code printed at startup, unless the chair has replaced it.
+    pub startup_code: Option<String>,
+    /// The digest of the session that last issued codes, and those codes. They are kept in memory only, until that
+    /// session opens another page.
+    pub slips: Option<(String, Vec<(Person, String)>)>,
+    /// The user and time of each recent wrong code.
     wrong_codes: Vec<(String, Instant)>,
 }
 
 impl Desk {
-    /// The evening of a folder, as far as it had come; what it had collected is in the files again.
-    pub(super) fn open(folder: PathBuf, copy: Option<PathBuf>, port: u16, first_code: String) -> Result<Self, Failed> {
-        let copy = copy.map(|to| Copy::of(&folder, to)).transpose().map_err(Failed::Other)?;
+    /// Opens a folder, replays its log and brings its files up to date.
+    pub(super) fn open(
+        folder: PathBuf,
+        backup: Option<PathBuf>,
+        port: u16,
+        startup_code: String,
+    ) -> Result<Self, Failure> {
+        let backup = backup.map(|to| Backup::new(&folder, to)).transpose()?;
         let store = Store::open(&folder)?;
         let events = store.events()?;
-        let evening = Evening::of(events.iter().map(|(_, event)| event));
+        let night = ElectionNight::from_events(events.iter().map(|(_, event)| event));
         let (address, cookie) = (format!("http://127.0.0.1:{port}/"), format!("desk-{port}"));
-        let (no_copy, first_code, wrong_codes) = (None, Some(first_code), Vec::new());
-        let mut desk = Self { folder, store, evening, copy, no_copy, address, cookie, first_code, wrong_codes };
+        let (backup_error, startup_code, wrong_codes) = (None, Some(startup_code), Vec::new());
+        let mut desk = Self {
+            folder,
+            store,
+            night,
+            backup,
+            backup_error,
+            address,
+            cookie,
+            startup_code,
+            slips: None,
+            wrong_codes,
+        };
         desk.write()?;
-        match desk.no_copy.take() {
+        match desk.backup_error.take() {
             None => Ok(desk),
-            Some(why) => Err(Failed::Other(why)),
+            Some(why) => Err(Failure::Other(why)),
         }
     }
 
-    /// Writes the folder and its copy. An evening goes on without a copy, and every page says so.
-    fn write(&mut self) -> Result<(), Failed> {
+    /// Writes the folder and its backup. A failed backup is not an error, but every page reports it.
+    fn write(&mut self) -> Result<(), Failure> {
         self.store.write_log(&self.folder)?;
-        folder::write(&self.folder, &self.evening)?;
-        self.copy();
+        folder::write(&self.folder, &self.night)?;
+        self.update_backup();
         Ok(())
     }
 
-    /// Brings the copy up to date: members sign beside the desk, and a stick that was out comes back, without anybody doing a step here.
-    pub(super) fn copy(&mut self) {
-        let Some(copy) = &mut self.copy else { return };
-        let copied = copy.is_there(&self.folder);
-        let copied = copied.and_then(|()| self.store.write_log(&copy.to).map_err(|error| error.to_message()));
-        let copied = copied.and_then(|()| copy.bring(&self.folder).map_err(|error| error.to_message()));
-        self.no_copy = copied.err();
+    /// Updates the backup. Also called periodically, because signatures appear and sticks return without any event.
+    pub(super) fn update_backup(&mut self) {
+        let Some(backup) = &mut self.backup else { return };
+        let copied = backup.check_present(&self.folder);
+        let copied = copied.and_then(|()| self.store.write_log(&backup.to).map_err(|error| error.to_message()));
+        let copied = copied.and_then(|()| backup.sync(&self.folder).map_err(|error| error.to_message()));
+        self.backup_error = copied.err();
     }
 
-    /// Whether there is a copy that would be lost together with the election.
-    pub(super) fn copies_to_its_own_disk(&self) -> bool {
-        self.copy.as_ref().is_some_and(|copy| !copy.is_elsewhere)
+    /// Returns `true` if the backup would be lost together with the election.
+    pub(super) fn has_backup_on_same_disk(&self) -> bool {
+        self.backup.as_ref().is_some_and(|backup| !backup.is_on_other_disk)
     }
 
-    /// Does something for a person, once for each number of a request.
-    pub(super) fn does(&mut self, person: &Id, request: &str, deed: Deed) -> Result<(), Failed> {
-        if self.store.has_answered(request)? {
+    /// Performs an action, at most once for each request ID.
+    pub(super) fn perform(&mut self, person: &Id, request_id: &str, action: Action) -> Result<(), Failure> {
+        if self.store.has_request(request_id)? {
             return Ok(());
         }
-        let event = self.evening.decide(person, self.store.now()?, deed)?;
-        self.store.add(request, &event)?;
-        self.evening.apply(&event);
-        // The log has it. Where the folder cannot be written now, the next event or the next start writes it.
+        let event = self.night.decide(person, self.store.now()?, action)?;
+        self.store.add(request_id, &event)?;
+        self.night.apply(&event);
+        // The event is now in the log. If this write fails, the next event or restart repeats it.
         self.write()
     }
 
-    /// Whether a code is that of a person who is signed in: an unlocked screen decides nothing.
-    pub(super) fn knows(&self, person: &Id, code: &str) -> Result<bool, Failed> {
+    /// Returns `true` if the code belongs to this person.
+    pub(super) fn verify_code(&self, person: &Id, code: &str) -> Result<bool, Failure> {
         Ok(self.owner(code)?.as_deref() == Some(person.as_str()))
     }
 
     /// Returns the person whom a code belongs to.
-    pub(super) fn owner(&self, code: &str) -> Result<Option<String>, Failed> {
-        let digest = digest_of_code(code);
-        Ok(if self.first_code.as_ref() == Some(&digest) {
+    pub(super) fn owner(&self, code: &str) -> Result<Option<String>, Failure> {
+        let digest = code_digest(code);
+        Ok(if self.startup_code.as_ref() == Some(&digest) {
             Some(CHAIR.to_owned())
         } else {
             self.store.owner(&digest)?
         })
     }
 
-    /// Who somebody is in this evening; before it begins there is the chair alone.
+    /// Looks up a person. Before setup, only the chair exists.
     pub(super) fn person(&self, id: &str) -> Option<Person> {
-        let known = self.evening.people().iter().find(|person| person.id.as_str() == id);
-        let nobody_yet = self.evening.definition().is_none() && id == CHAIR;
+        let known = self.night.people().iter().find(|person| person.id.as_str() == id);
+        let nobody_yet = self.night.definition().is_none() && id == CHAIR;
         let chair = || Some(Person { id: Id::new(CHAIR).ok()?, name: String::new(), role: Role::Chair });
         known.cloned().or_else(|| if nobody_yet { chair() } else { None })
     }
 
-    /// Whether somebody typed too many wrong codes a moment ago, and has to wait; others do not.
-    pub(super) fn must_wait(&mut self, who: &str) -> bool {
+    /// Returns `true` if this user entered too many wrong codes in the last minute.
+    pub(super) fn is_rate_limited(&mut self, who: &str) -> bool {
         self.wrong_codes.retain(|(_, at)| at.elapsed() < Duration::from_secs(60));
-        self.wrong_codes.iter().filter(|(typed, _)| typed == who).count() >= WRONG_CODES
+        self.wrong_codes.iter().filter(|(typed, _)| typed == who).count() >= MAX_WRONG_CODES
     }
 
-    /// Remembers that somebody typed a wrong code.
-    pub(super) fn was_wrong(&mut self, who: &str) {
+    /// Records a wrong code.
+    pub(super) fn record_wrong_code(&mut self, who: &str) {
         self.wrong_codes.push((who.to_owned(), Instant::now()));
     }
 }

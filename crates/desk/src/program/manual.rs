@@ -1,4 +1,4 @@
-//! Manual pages and completions for shells, out of what the two programs say of their own command lines.
+//! Generates manual pages and shell completions for both programs.
 
 use std::fs;
 use std::io;

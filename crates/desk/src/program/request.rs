@@ -1,127 +1,142 @@
-//! A request as the pages need it, and an answer. What a foreign page in the same browser sends does not get further than this.
+//! HTTP requests and responses. Cross-site requests are rejected here.
 
 use std::cmp::Reverse;
-use std::io::Read as _;
 
+use axum::http::{Method, StatusCode};
+use axum::response::{AppendHeaders, IntoResponse};
 use saylau_tally::text::Language;
 
-use crate::pages::Typed;
+use crate::pages::Fields;
 
-/// The most that a form may hold, in bytes: a pasted list of 10,000 stations has less.
-const LARGEST: u64 = 1 << 20;
+/// The maximum size of a form, in bytes. It is enough for a pasted list of 10,000 stations.
+const MAX_BODY: usize = 1 << 20;
 
-/// A request.
-pub(super) struct Asked {
-    /// Whether something is to be done, and not only looked at.
+/// Forbids requests to other hosts, foreign scripts and framing.
+const POLICY: &str = "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'";
+
+/// A parsed HTTP request.
+pub(super) struct Request {
+    /// Whether the method is POST.
     pub post: bool,
-    /// The path of its address.
+    /// The URL path.
     pub path: String,
-    /// What the address asks for.
-    pub query: Typed,
-    /// What a form held.
-    pub form: Typed,
-    /// Whether a page asks by itself, and nobody sits before it perhaps.
-    pub follows: bool,
+    /// The query string.
+    pub query: Fields,
+    /// The submitted form.
+    pub form: Fields,
+    /// Whether it is a background update, which does not count as user activity.
+    pub is_background: bool,
     cookies: String,
-    /// The languages that the browser asks for.
+    /// The `Accept-Language` header.
     languages: String,
 }
 
-impl Asked {
-    /// The request, or the status of the refusal. `hosts` are the names by which this desk may be called.
-    pub(super) fn read(request: &mut tiny_http::Request, hosts: &[String]) -> Result<Self, u16> {
-        let header = |name: &'static str| {
-            let found = request.headers().iter().find(|header| header.field.equiv(name));
-            found.map(|header| header.value.as_str().to_owned())
-        };
-        // A foreign page can give its own name the address of this machine, but not our name to itself.
+impl Request {
+    /// Reads a request to the desk at `port`. Returns an HTTP status if the request is rejected.
+    pub(super) async fn read(request: axum::extract::Request, port: u16) -> Result<Self, u16> {
+        let (head, body) = request.into_parts();
+        let header = |name| head.headers.get(name).map(|value| String::from_utf8_lossy(value.as_bytes()).into_owned());
+        let hosts = [format!("127.0.0.1:{port}"), format!("localhost:{port}")];
+        // Check the host name to prevent DNS rebinding.
         let host = header("Host").filter(|host| hosts.contains(host)).ok_or(421_u16)?;
-        let post = match request.method() {
-            tiny_http::Method::Get | tiny_http::Method::Head => false,
-            tiny_http::Method::Post => true,
+        let post = match head.method {
+            Method::GET | Method::HEAD => false,
+            Method::POST => true,
             _ => return Err(405),
         };
         if post {
             let site = header("Sec-Fetch-Site").map(|site| site == "same-origin");
             let origin = header("Origin").map(|origin| origin == format!("http://{host}"));
-            // A browser sends one of them at least, and each has to be ours.
+            // Browsers send at least one of the two headers, and neither may name another site.
             if site == Some(false) || origin == Some(false) || (site, origin) == (None, None) {
                 return Err(403);
             }
         }
-        let follows = header("X-Follow").is_some();
+        let is_background = header("X-Follow").is_some();
         let cookies = header("Cookie").unwrap_or_default();
         let languages = header("Accept-Language").unwrap_or_default();
-        let (path, query) = request.url().split_once('?').unwrap_or((request.url(), ""));
-        let (path, query) = (path.to_owned(), typed(query.as_bytes()));
-        let mut body = Vec::new();
-        if post {
-            request.as_reader().take(LARGEST + 1).read_to_end(&mut body).map_err(|_| 400_u16)?;
-        }
-        if u64::try_from(body.len()).unwrap_or(u64::MAX) > LARGEST {
-            return Err(413);
-        }
-        Ok(Self { post, path, query, form: typed(&body), follows, cookies, languages })
+        let (path, query) = (head.uri.path().to_owned(), parse_fields(head.uri.query().unwrap_or_default().as_bytes()));
+        // The only other error is a broken connection, and then nobody reads the status.
+        let body = axum::body::to_bytes(body, MAX_BODY).await.map_err(|_| 413_u16)?;
+        let form = if post { parse_fields(&body) } else { Fields::default() };
+        Ok(Self { post, path, query, form, is_background, cookies, languages })
     }
 
-    /// The same browser with a form that it sent before.
-    pub(super) fn again(&self, path: String, form: Typed) -> Self {
+    /// Returns a POST request from the same browser with a form that was kept.
+    pub(super) fn with_form(&self, path: String, form: Fields) -> Self {
         let (cookies, languages) = (self.cookies.clone(), self.languages.clone());
-        Self { post: true, path, query: Typed::default(), form, follows: false, cookies, languages }
+        Self { post: true, path, query: Fields::default(), form, is_background: false, cookies, languages }
     }
 
-    /// The language of ours that the browser likes best.
-    pub(super) fn liked(&self) -> Option<Language> {
-        let liked = self.languages.split(',').filter_map(|one| {
+    /// Returns the browser's preferred language among those supported.
+    pub(super) fn preferred_language(&self) -> Option<Language> {
+        let accepted = self.languages.split(',').filter_map(|one| {
             let (tag, weight) = one.split_once(';').unwrap_or((one, "q=1"));
             let code = tag.trim().split('-').next()?.to_lowercase();
-            // Weights run from 0 to 1, so that their digits sort as their values do.
+            // Weights range from 0 to 1, so their digits sort like their values.
             let weight = weight.trim().strip_prefix("q=")?.replace('.', "").trim_end_matches('0').to_owned();
             let language = Language::ALL.into_iter().find(|language| language.code() == code)?;
             (!weight.is_empty()).then_some((weight, language))
         });
-        liked.min_by_key(|(weight, _)| Reverse(weight.clone())).map(|(_, language)| language)
+        accepted.min_by_key(|(weight, _)| Reverse(weight.clone())).map(|(_, language)| language)
     }
 
-    /// The value of a cookie.
+    /// Returns the value of a cookie.
     pub(super) fn cookie(&self, name: &str) -> Option<&str> {
         let cookies = self.cookies.split(';').filter_map(|cookie| cookie.trim().split_once('='));
         cookies.into_iter().find(|(known, _)| *known == name).map(|(_, value)| value)
     }
 }
 
-fn typed(encoded: &[u8]) -> Typed {
-    Typed(form_urlencoded::parse(encoded).into_owned().collect())
+fn parse_fields(encoded: &[u8]) -> Fields {
+    Fields(form_urlencoded::parse(encoded).into_owned().collect())
 }
 
-/// An answer.
-pub(super) struct Answer {
-    /// The status of HTTP.
+/// An HTTP response.
+pub(super) struct Response {
+    /// The status code.
     pub status: u16,
-    /// What the body is.
+    /// The content type.
     pub kind: &'static str,
     /// The body.
     pub body: Vec<u8>,
-    /// More headers.
+    /// The content security policy.
+    pub policy: &'static str,
+    /// Additional headers.
     pub headers: Vec<(&'static str, String)>,
 }
 
-impl Answer {
-    /// Some bytes.
-    pub(super) fn of(status: u16, kind: &'static str, body: impl Into<Vec<u8>>) -> Self {
-        Self { status, kind, body: body.into(), headers: Vec::new() }
+impl Response {
+    /// Creates a response with the default policy.
+    pub(super) fn new(status: u16, kind: &'static str, body: impl Into<Vec<u8>>) -> Self {
+        Self { status, kind, body: body.into(), policy: POLICY, headers: Vec::new() }
     }
 
-    /// The way to another page, so that loading it again does nothing again.
-    pub(super) fn see(path: impl Into<String>) -> Self {
+    /// Creates a "303 See Other" redirect.
+    pub(super) fn redirect(path: impl Into<String>) -> Self {
         let headers = vec![("Location", path.into())];
-        Self { headers, ..Self::of(303, "text/plain; charset=utf-8", "") }
+        Self { headers, ..Self::new(303, "text/plain; charset=utf-8", "") }
     }
 
-    /// The same answer with a cookie that no script can read and no other site can send.
+    /// Adds a cookie that scripts cannot read and other sites cannot send.
     #[must_use]
     pub(super) fn with_cookie(mut self, name: &str, value: &str) -> Self {
         self.headers.push(("Set-Cookie", format!("{name}={value}; Path=/; HttpOnly; SameSite=Strict")));
         self
+    }
+}
+
+impl IntoResponse for Response {
+    fn into_response(self) -> axum::response::Response {
+        let status = StatusCode::from_u16(self.status).unwrap_or(StatusCode::INTERNAL_SERVER_ERROR);
+        let headers = [
+            ("Content-Type", self.kind),
+            ("Cache-Control", "no-store"),
+            ("X-Content-Type-Options", "nosniff"),
+            ("Referrer-Policy", "same-origin"),
+            ("Cross-Origin-Opener-Policy", "same-origin"),
+            ("Content-Security-Policy", self.policy),
+        ];
+        (status, headers, AppendHeaders(self.headers), self.body).into_response()
     }
 }

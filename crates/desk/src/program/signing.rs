@@ -1,44 +1,46 @@
-//! A member signs the last result in the browser. A private key is in memory for as long as that takes, and on no disk of the laptop.
+//! Signs the last result from the browser. A private key is held in memory only, never on disk.
 
 use std::fs;
 
 use saylau_i18n::message::msg;
-use saylau_record::error::Error;
+use saylau_record::error::Error as RecordError;
 use saylau_record::private_key::{PrivateKey, Unusable};
 use saylau_record::result_file::result_file;
 use saylau_record::sshsig::{self, RECORD};
 use saylau_report::{SignWith, ToSign};
 
-use super::desk::{Desk, Failed};
-use crate::evening::Refusal;
+use super::desk::{Desk, Failure};
+use crate::night::Error;
 
 impl Desk {
-    /// Signs the result of this digest with the text of a file: a private key, or a signature that was made elsewhere.
-    pub(super) fn sign(&mut self, file: &str, digest: &str) -> Result<(), Failed> {
-        self.evening.check_signable()?;
-        let out = self.result(self.evening.records().len());
-        let to_sign = ToSign::read(&out).map_err(Failed::of)?;
-        to_sign.is_what_was_looked_at(digest).map_err(|_| Refusal::Changed)?;
-        // Browsers send the lines of a form with both ends.
+    /// Signs the result with this digest. `file` is a private key, or a signature made elsewhere.
+    pub(super) fn sign(&mut self, file: &str, digest: &str) -> Result<(), Failure> {
+        self.night.check_signable()?;
+        let out = self.result(self.night.records().len());
+        let to_sign = ToSign::read(&out)?;
+        to_sign.is_what_was_looked_at(digest).map_err(|_| Error::FiguresChanged)?;
+        // Browsers submit line breaks as CRLF.
         let file = file.replace("\r\n", "\n").into_bytes();
         let signature = match PrivateKey::read(&file) {
             Ok(key) => {
-                let record = result_file(&out.join(to_sign.file())).map_err(Failed::of)?;
-                sshsig::sign(&key, RECORD, &record).ok_or(Refusal::Key)?
+                let record = result_file(&out.join(to_sign.file()))?;
+                sshsig::sign(&key, RECORD, &record).ok_or(Error::InvalidKey)?
             }
-            Err(Unusable::Passphrase | Unusable::Token) => return Err(Refusal::LockedKey.into()),
+            Err(Unusable::Passphrase | Unusable::Token) => return Err(Error::LockedKey.into()),
             Err(_) if file.starts_with(b"-----BEGIN SSH SIGNATURE-----") => file,
-            Err(_) => return Err(Refusal::Key.into()),
+            Err(_) => return Err(Error::InvalidKey.into()),
         };
-        let cannot = |error: std::io::Error| Failed::Other(msg!("cannot-write-signature", error));
+        let cannot = |error: std::io::Error| Failure::Other(msg!("cannot-write-signature", error));
         let folder = tempfile::tempdir().map_err(cannot)?;
         let path = folder.path().join("record.json.sig");
         fs::write(&path, signature).map_err(cannot)?;
         match to_sign.sign(&[SignWith::File(&path)]) {
-            Err(Error::Signature { path: refused, .. }) if refused == path => return Err(Refusal::Key.into()),
-            signed => signed.map_err(Failed::of)?,
+            Err(RecordError::Signature { path: refused, .. }) if refused == path => {
+                return Err(Error::InvalidKey.into());
+            }
+            signed => signed?,
         };
-        self.copy();
+        self.update_backup();
         Ok(())
     }
 }

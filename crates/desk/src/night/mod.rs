@@ -1,13 +1,13 @@
-//! The rules of the evening, without files, clock or network.
+//! The rules of election night. This module uses no files, clock or network.
 //!
-//! [`Evening::decide`] says whether somebody may do something, [`Evening::apply`] takes down what was done. All that an evening is
-//! follows from its events in their order, so whoever has the log has the evening.
+//! [`ElectionNight::decide`] validates an action, and [`ElectionNight::apply`] records it. The state depends only on
+//! the sequence of events, so it can be rebuilt from the log.
 
+mod anomalies;
 mod decide;
 mod definition;
-mod doubts;
+mod error;
 mod event;
-mod refusal;
 mod sheet;
 #[cfg(test)]
 mod tests;
@@ -19,94 +19,105 @@ use saylau_tally::finding::{Acceptance, Code, Finding, Severity};
 use saylau_tally::outcome::{RecordedDecision, Value};
 use saylau_tally::text::{Id, Text};
 
+pub use self::anomalies::Anomaly;
 pub use self::definition::{Definition, Figures, Form, SheetId, Station};
-pub use self::doubts::Doubt;
-pub use self::event::{Correction, DecisionDay, Deed, Event, Person, Role};
-pub use self::refusal::Refusal;
-pub use self::sheet::{Paper, Reading, Sheet, State};
+pub use self::error::Error;
+pub use self::event::{Action, Correction, DecisionDay, Event, Person, Role, Ruling};
+pub use self::sheet::{Entry, Paper, Sheet, State};
 
-/// The code of the finding about a station without a count, as `certify` makes it.
+/// The finding code for a station without figures.
 pub const MISSING: Code = Code::StationMissing;
 
-/// An evening up to some event.
+/// The state of election night after a sequence of events.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Evening {
+pub struct ElectionNight {
     definition: Option<Definition>,
     people: Vec<Person>,
     sheets: BTreeMap<SheetId, Sheet>,
     accepted: Vec<Acceptance>,
-    /// What was accepted beside the protocols, of the figures as they are now.
-    accepted_beside: Vec<Acceptance>,
+    /// Accepted findings that are not about a single protocol. They are cleared when the figures change.
+    accepted_findings: Vec<Acceptance>,
     decisions: Vec<RecordedDecision>,
-    /// The decisions that were there when the last result was written. They are never taken again.
+    /// The decisions included in the last result, which can no longer be changed.
     settled: Vec<RecordedDecision>,
-    corrections: Vec<Found>,
-    /// Stations that came onto the register during the evening, and others that were taken off it.
-    enlisted: Vec<Id>,
-    struck: Vec<Id>,
+    corrections: Vec<Proposal>,
+    /// The stations added after setup.
+    added_stations: Vec<Id>,
+    removed_stations: Vec<Id>,
     closed: bool,
     records: Vec<String>,
-    /// The record that the next result replaces, or the last one replaced.
+    /// The digest of the record that the current figures replace.
     replaces: Option<String>,
-    /// Whether the last record is of what is counted now.
+    /// Whether the last record has the current figures.
     is_certified: bool,
-    /// The reason given when the evening was last reopened.
+    /// The reason given when data entry was last reopened.
     reopening_reason: String,
     /// The sheets whose papers were received, typed or sent back since the last result, with the reasons given.
     changed_sheets: BTreeMap<SheetId, Vec<String>>,
 }
 
-/// A correction, and who stands for it.
+/// A proposed correction.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Found {
-    /// What is wrong and right.
+pub struct Proposal {
+    /// The proposed change.
     pub correction: Correction,
-    /// Who found it.
+    /// The proposer.
     pub by: Id,
-    /// Who confirmed it, and on which day; only then it counts.
-    pub confirmed: Option<(Id, Date)>,
-    /// Why the chair rejected it.
-    pub rejected: Option<String>,
+    /// Whether it has been decided, and how.
+    pub status: Status,
     /// Whether the last result includes it.
     pub is_certified: bool,
 }
 
-impl Found {
-    /// Returns `true` if the chair has neither confirmed nor rejected it.
-    pub fn is_waiting(&self) -> bool {
-        self.confirmed.is_none() && self.rejected.is_none()
+/// The status of a proposed correction.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Status {
+    /// It has not been decided yet.
+    Pending,
+    /// It was confirmed by this person on this date, and counts.
+    Confirmed(Id, Date),
+    /// It was rejected for this reason.
+    Rejected(String),
+    /// Its proposer withdrew it.
+    Withdrawn,
+}
+
+impl Proposal {
+    /// Returns `true` if it has not been decided yet.
+    pub fn is_pending(&self) -> bool {
+        self.status == Status::Pending
     }
 
-    /// Whether it is this correction and still waits.
-    fn waits_as(&self, correction: &Correction) -> bool {
-        self.is_waiting() && self.correction == *correction
+    /// Returns `true` if it was confirmed.
+    pub fn is_confirmed(&self) -> bool {
+        matches!(self.status, Status::Confirmed(..))
     }
 }
 
-impl Evening {
-    /// The evening that these events make.
-    pub fn of<'a>(events: impl IntoIterator<Item = &'a Event>) -> Self {
-        let mut evening = Self::default();
-        events.into_iter().for_each(|event| evening.apply(event));
-        evening
+impl ElectionNight {
+    /// Replays a sequence of events.
+    pub fn from_events<'a>(events: impl IntoIterator<Item = &'a Event>) -> Self {
+        let mut night = Self::default();
+        events.into_iter().for_each(|event| night.apply(event));
+        night
     }
 
-    /// What is voted on, once the evening has begun.
+    /// Returns the election, once it is set up.
     pub fn definition(&self) -> Option<&Definition> {
         self.definition.as_ref()
     }
 
-    /// The people at the desk.
+    /// Returns the users of the desk.
     pub fn people(&self) -> &[Person] {
         &self.people
     }
 
-    /// Who has this name in the log.
+    /// Returns the person with this ID.
     pub fn person(&self, id: &Id) -> Option<&Person> {
         self.people.iter().find(|person| person.id == *id)
     }
 
-    /// All sheets in the order of stations.
+    /// Returns all sheets, sorted by station.
     pub fn sheets(&self) -> &BTreeMap<SheetId, Sheet> {
         &self.sheets
     }
@@ -122,63 +133,63 @@ impl Evening {
         counted.filter_map(|(sheet, reasons)| Some((sheet, self.sheets.get(sheet)?.papers.last()?, reasons.as_slice())))
     }
 
-    /// The stations that came onto the register during the evening.
-    pub fn enlisted(&self) -> &[Id] {
-        &self.enlisted
+    /// Returns the stations added after setup.
+    pub fn added_stations(&self) -> &[Id] {
+        &self.added_stations
     }
 
-    /// The stations that were taken off the register.
-    pub fn struck(&self) -> &[Id] {
-        &self.struck
+    /// Returns the stations removed from the register.
+    pub fn removed_stations(&self) -> &[Id] {
+        &self.removed_stations
     }
 
-    /// Whether a paper has come, and the election stands as it was begun.
+    /// Returns `true` if any paper has arrived. The setup is then fixed.
     pub fn has_papers(&self) -> bool {
         self.sheets.values().any(|sheet| !sheet.papers.is_empty())
     }
 
-    /// Whether no more papers and figures are taken.
+    /// Returns `true` if data entry is closed.
     pub fn is_closed(&self) -> bool {
         self.closed
     }
 
-    /// The digests of the records that were written, the latest last.
+    /// Returns the digests of all written records, oldest first.
     pub fn records(&self) -> &[String] {
         &self.records
     }
 
-    /// Whether the last record is of what is counted now.
+    /// Returns `true` if the last record has the current figures.
     pub fn is_certified(&self) -> bool {
         self.is_certified
     }
 
-    /// The record of the former result, where the one of what is counted now replaces one.
+    /// Returns the digest of the record that the current figures replace.
     pub fn replaces(&self) -> Option<&str> {
         self.replaces.as_deref()
     }
 
-    /// All corrections that were found, in their order.
-    pub fn corrections(&self) -> &[Found] {
+    /// Returns all proposed corrections, oldest first.
+    pub fn corrections(&self) -> &[Proposal] {
         &self.corrections
     }
 
-    /// Whether somebody could type a sheet now: a paper is here, and the person has not read it.
-    pub fn waits_for(&self, person: &Id, sheet: &SheetId) -> bool {
+    /// Returns `true` if the sheet needs an entry and this person has not typed it yet.
+    pub fn can_type(&self, person: &Id, sheet: &SheetId) -> bool {
         let Some(sheet) = self.sheets.get(sheet) else { return false };
         !self.closed
             && sheet.state().awaits_entry()
-            && sheet.papers.last().is_some_and(|paper| !paper.was_read_by(person))
+            && sheet.papers.last().is_some_and(|paper| !paper.was_typed_by(person))
     }
 
-    /// The figures of a sheet as they are now, with the corrections that were confirmed.
+    /// Returns the counted figures of a sheet, with the confirmed corrections.
     pub fn figures(&self, sheet: &SheetId) -> Option<Figures> {
         let figures = self.sheets.get(sheet)?.counted()?;
-        let confirmed = self.corrections.iter().filter(|found| found.confirmed.is_some());
-        let here = confirmed.map(|found| &found.correction).filter(|correction| correction.sheet == *sheet);
+        let confirmed = self.corrections.iter().filter(|proposal| proposal.is_confirmed());
+        let here = confirmed.map(|proposal| &proposal.correction).filter(|correction| correction.sheet == *sheet);
         Some(here.fold(figures, |figures, correction| correction.applied_to(figures)))
     }
 
-    /// What stands in the way of a result, in the order of the register: protocols that are missing, and figures that do not add up.
+    /// Returns the blocking findings in register order: missing protocols, and figures that do not add up.
     pub fn obstacles(&self) -> Vec<Finding> {
         let Some(definition) = &self.definition else { return Vec::new() };
         let mut obstacles = Vec::new();
@@ -195,33 +206,33 @@ impl Evening {
         obstacles
     }
 
-    /// What the commission accepted and what still is so.
+    /// Returns the acceptances that still apply.
     pub fn acceptances(&self) -> Vec<&Acceptance> {
         let obstacles = self.obstacles();
-        let of_protocols = self.accepted.iter().filter(|accepted| obstacles.iter().any(|one| accepted.covers(one)));
-        of_protocols.chain(&self.accepted_beside).collect()
+        let for_sheets = self.accepted.iter().filter(|accepted| obstacles.iter().any(|one| accepted.covers(one)));
+        for_sheets.chain(&self.accepted_findings).collect()
     }
 
-    /// All answers to what the law asked. Each holds while the figures ask its question.
+    /// Returns all lots and rulings. Each applies only while the figures raise its question.
     pub fn decisions(&self) -> &[RecordedDecision] {
         &self.decisions
     }
 
-    /// Whether a result was written since the question of this decision was answered.
+    /// Returns `true` if a result already includes an answer to this decision's question.
     pub(crate) fn is_settled(&self, decision: &RecordedDecision) -> bool {
-        self.settled.iter().any(|settled| answer_the_same(settled, decision))
+        self.settled.iter().any(|settled| answer_same_question(settled, decision))
     }
 
-    /// Whether the commission accepted a finding.
+    /// Returns `true` if the commission has accepted the finding.
     pub fn accepts(&self, finding: &Finding) -> bool {
         self.accepted.iter().any(|accepted| accepted.covers(finding))
     }
 
-    /// Takes down what happened. Events come from [`Evening::decide`] or from a log of them; of others nothing is known here, and they change nothing.
+    /// Applies an event, which must come from [`ElectionNight::decide`] or from the log.
     pub fn apply(&mut self, event: &Event) {
-        match &event.deed {
-            // Until a paper has come the chair may take a beginning back, and then this is another evening.
-            Deed::Begin { definition, people } => {
+        match &event.action {
+            // A repeated setup discards all earlier state.
+            Action::SetUp { definition, people } => {
                 *self = Self {
                     sheets: definition.sheets().map(|sheet| (sheet, Sheet::default())).collect(),
                     people: people.clone(),
@@ -229,91 +240,98 @@ impl Evening {
                     ..Self::default()
                 }
             }
-            Deed::Enlist { stations } => {
+            Action::AddStations { stations } => {
                 if let Some(definition) = &mut self.definition {
                     definition.stations.extend(stations.iter().cloned());
                     let new = definition.sheets().filter(|sheet| stations.iter().any(|one| one.id == sheet.station));
                     self.sheets.extend(new.map(|sheet| (sheet, Sheet::default())));
                 }
-                self.struck.retain(|struck| stations.iter().all(|station| station.id != *struck));
-                self.enlisted.extend(stations.iter().map(|station| station.id.clone()));
+                self.removed_stations.retain(|id| stations.iter().all(|station| station.id != *id));
+                self.added_stations.extend(stations.iter().map(|station| station.id.clone()));
             }
-            Deed::Strike { station, .. } => {
+            Action::RemoveStation { station, .. } => {
                 if let Some(definition) = &mut self.definition {
                     definition.stations.retain(|one| one.id != *station);
                 }
                 self.sheets.retain(|sheet, _| sheet.station != *station);
                 self.accepted.retain(|one| one.station.as_ref() != Some(station));
-                self.enlisted.retain(|enlisted| enlisted != station);
-                self.struck.push(station.clone());
+                self.added_stations.retain(|id| id != station);
+                self.removed_stations.push(station.clone());
             }
-            Deed::Invite(person) => self.people.push(person.clone()),
-            Deed::Receive { station, contests, reason } => {
+            Action::AddPerson(person) => self.people.push(person.clone()),
+            Action::Receive { station, contests, reason } => {
                 for contest in contests {
                     let sheet = SheetId { station: station.clone(), contest: contest.clone() };
-                    self.begin_anew(&sheet);
+                    self.reset_sheet(&sheet);
                     self.mark_changed(&sheet, reason);
                     if let Some(sheet) = self.sheets.get_mut(&sheet) {
                         let (received, reason) = ((event.by.clone(), event.at.date()), reason.clone());
-                        sheet.papers.push(Paper { received, reason, readings: Vec::new(), sent_back: None });
+                        let (entries, disputed) = (Vec::new(), Vec::new());
+                        sheet.papers.push(Paper { received, reason, entries, disputed, sent_back: None });
                     }
                 }
             }
-            Deed::Read { sheet, figures, .. } => {
+            Action::Enter { sheet, figures, .. } => {
                 self.mark_changed(sheet, "");
                 if let Some(paper) = self.sheets.get_mut(sheet).and_then(|sheet| sheet.papers.last_mut()) {
-                    paper.readings.push(Reading { by: event.by.clone(), figures: figures.clone() });
-                    // Three people who read three things: it is read again from the first line on.
-                    if paper.readings.len() > 2 && paper.agreed().is_none() {
-                        paper.readings.clear();
-                    }
+                    paper.add(Entry { by: event.by.clone(), figures: figures.clone() });
                 }
             }
-            Deed::SendBack { sheet, reason } => {
-                self.begin_anew(sheet);
+            Action::SendBack { sheet, reason } => {
+                self.reset_sheet(sheet);
                 self.mark_changed(sheet, reason);
                 if let Some(paper) = self.sheets.get_mut(sheet).and_then(|sheet| sheet.papers.last_mut()) {
                     paper.sent_back = Some(reason.clone());
                 }
             }
-            Deed::Accept { sheet, code, reason } => self.accept(event, sheet, code, reason),
-            Deed::AcceptFound { code, contest, station, reason } => {
+            Action::Accept { sheet, code, reason } => self.accept(event, sheet, code, reason),
+            Action::AcceptFinding { code, contest, station, reason } => {
                 let accepted = self.acceptance(event, code, (contest.clone(), station.clone()), reason);
-                self.accepted_beside.push(accepted);
+                self.accepted_findings.push(accepted);
             }
-            Deed::GoWithout { sheets, reason } => {
+            Action::AcceptMissing { sheets, reason } => {
                 for sheet in sheets {
                     self.accept(event, sheet, MISSING.name(), reason);
                 }
             }
-            Deed::Decide { .. } => {
+            Action::Decide { .. } => {
                 if let Some(decision) = self.decision_of(event) {
-                    self.decisions.retain(|other| !answer_the_same(other, &decision));
+                    self.decisions.retain(|other| !answer_same_question(other, &decision));
                     self.decisions.push(decision);
                 }
             }
-            Deed::Close => self.closed = true,
-            Deed::Reopen { reason } => {
+            Action::Close => self.closed = true,
+            Action::Reopen { reason } => {
                 self.reopening_reason.clone_from(reason);
                 self.closed = false;
-                self.changes();
+                self.mark_outdated();
             }
-            Deed::Certify { record } => self.certify(record),
-            Deed::Correct(correction) => {
+            Action::Certify { record } => self.certify(record),
+            Action::Correct(correction) => {
                 let (correction, by) = (correction.clone(), event.by.clone());
-                self.corrections.push(Found { correction, by, confirmed: None, rejected: None, is_certified: false });
+                self.corrections.push(Proposal { correction, by, status: Status::Pending, is_certified: false });
             }
-            Deed::Reject { correction, reason } => {
-                if let Some(found) = self.corrections.iter_mut().find(|found| found.waits_as(correction)) {
-                    found.rejected = Some(reason.clone());
-                }
+            Action::Withdraw(correction) => self.resolve(correction, &event.by, Status::Withdrawn),
+            Action::Reject { correction, reason } => {
+                self.resolve(correction, &event.by, Status::Rejected(reason.clone()));
             }
-            Deed::Confirm(correction) => {
-                if let Some(found) = self.corrections.iter_mut().find(|found| found.waits_as(correction)) {
-                    found.confirmed = Some((event.by.clone(), event.at.date()));
-                    self.changes();
-                }
+            Action::Confirm(correction) => {
+                self.resolve(correction, &event.by, Status::Confirmed(event.by.clone(), event.at.date()));
+                self.mark_outdated();
             }
+        }
+    }
+
+    /// Finds a pending correction. If two people proposed the same one, prefers `person`'s own only if `own` is `true`.
+    fn pending(&self, correction: &Correction, person: &Id, own: bool) -> Option<usize> {
+        let matches = self.corrections.iter().enumerate();
+        let matches = matches.filter(|(_, proposal)| proposal.is_pending() && proposal.correction == *correction);
+        matches.min_by_key(|(_, proposal)| (proposal.by == *person) != own).map(|(index, _)| index)
+    }
+
+    fn resolve(&mut self, correction: &Correction, by: &Id, status: Status) {
+        if let Some(index) = self.pending(correction, by, status == Status::Withdrawn) {
+            self.corrections[index].status = status;
         }
     }
 
@@ -322,8 +340,8 @@ impl Evening {
         self.is_certified = true;
         self.settled.clone_from(&self.decisions);
         self.changed_sheets.clear();
-        for found in &mut self.corrections {
-            found.is_certified = found.confirmed.is_some();
+        for proposal in &mut self.corrections {
+            proposal.is_certified = proposal.is_confirmed();
         }
     }
 
@@ -338,7 +356,10 @@ impl Evening {
     }
 
     fn decision_of(&self, event: &Event) -> Option<RecordedDecision> {
-        let Deed::Decide { contest, constituency, question, among, chosen, by, day } = &event.deed else { return None };
+        let Action::Decide { contest, constituency, question, among, chosen, by, day, ruling } = &event.action else {
+            return None;
+        };
+        let author = ruling.as_ref().map_or_else(|| self.name_of(&event.by).to_owned(), Ruling::to_string);
         Some(RecordedDecision {
             contest: contest.clone(),
             constituency: constituency.clone(),
@@ -346,7 +367,7 @@ impl Evening {
             among: among.clone(),
             chosen: chosen.clone(),
             by: *by,
-            author: Some(Text::same(self.name_of(&event.by))),
+            author: Some(Text::same(author)),
             date: match *day {
                 DecisionDay::OfEntry => Some(event.at.date()),
                 DecisionDay::Stated(date) => Some(date),
@@ -372,26 +393,26 @@ impl Evening {
         }
     }
 
-    /// The next result is another one than the last, and may ask other questions.
-    fn changes(&mut self) {
-        self.accepted_beside.clear();
+    /// Marks the last result as outdated.
+    fn mark_outdated(&mut self) {
+        self.accepted_findings.clear();
         self.is_certified = false;
         self.replaces = self.records.last().cloned();
     }
 
-    /// What was accepted and corrected on one paper says nothing of the next.
-    fn begin_anew(&mut self, sheet: &SheetId) {
+    /// Discards the acceptances and corrections of a sheet, because they do not apply to its next paper.
+    fn reset_sheet(&mut self, sheet: &SheetId) {
         let SheetId { station, contest } = sheet;
         self.accepted.retain(|one| (one.station.as_ref(), one.contest.as_ref()) != (Some(station), Some(contest)));
-        self.corrections.retain(|found| found.correction.sheet != *sheet);
+        self.corrections.retain(|proposal| proposal.correction.sheet != *sheet);
     }
 
-    /// The name of a person; what the log calls them where nobody knows them any more.
+    /// Returns a person's name, or the ID if the person is unknown.
     pub fn name_of<'a>(&'a self, id: &'a Id) -> &'a str {
         self.person(id).map_or(id.as_str(), |person| person.name.as_str())
     }
 
-    /// The lines that the next reader of a sheet types: all of them, or in a third reading those that were read differently.
+    /// Returns the lines for the next entry of a sheet: all of them or, for a third entry, those that differ.
     pub fn lines_to_type(&self, sheet: &SheetId) -> Vec<String> {
         let Some(form) = self.definition.as_ref().and_then(|definition| definition.form(sheet)) else {
             return Vec::new();
@@ -400,17 +421,17 @@ impl Evening {
             Some(sheet) if sheet.state() == State::Differs => sheet.papers.last().map(Paper::differing),
             _ => None,
         };
-        let asked =
+        let is_needed =
             |line: &&str| differing.as_ref().is_none_or(|differing: &BTreeSet<String>| differing.contains(*line));
-        form.lines().filter(asked).map(str::to_owned).collect()
+        form.lines().filter(is_needed).map(str::to_owned).collect()
     }
 }
 
-/// Whether two decisions answer the same question.
-fn answer_the_same(one: &RecordedDecision, other: &RecordedDecision) -> bool {
-    let asked = |one: &RecordedDecision| {
+/// Returns `true` if two decisions answer the same question.
+fn answer_same_question(one: &RecordedDecision, other: &RecordedDecision) -> bool {
+    let key = |one: &RecordedDecision| {
         let among: BTreeSet<Id> = one.among.iter().cloned().collect();
         (one.contest.clone(), one.constituency.clone(), one.question, among, one.chosen.len())
     };
-    asked(one) == asked(other)
+    key(one) == key(other)
 }

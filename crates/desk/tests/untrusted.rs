@@ -1,19 +1,19 @@
-//! What comes from elsewhere than a page of the desk is not let in.
+//! Rejection of unauthenticated and cross-site requests.
 
 use crate::Desk;
 use crate::browser::Browser;
 
 #[test]
-fn a_foreign_page_a_foreign_name_and_nobody_get_nothing() {
+fn cross_site_and_anonymous_requests_are_rejected() {
     let folder = tempfile::tempdir().unwrap();
     let desk = Desk::start(folder.path(), "0");
-    let mut nobody = Browser::new(&desk.host);
+    let mut anonymous = Browser::new(&desk.host);
     for path in ["/", "/log", "/people", "/close", "/sheet?station=1&contest=x", "/result/report.html"] {
-        let page = nobody.get(path);
+        let page = anonymous.get(path);
         assert!(page.status == 200 && page.body.contains("name=\"code\""), "{path}: {page:?}");
         assert!(page.header("Content-Security-Policy").starts_with("default-src 'none'"));
     }
-    assert_eq!(nobody.post("/close", &[]).status, 403);
+    assert_eq!(anonymous.post("/close", &[]).status, 403);
 
     let mut chair = desk.browser(&desk.code);
     assert!(chair.get("/").body.contains("action=\"/begin\""));
@@ -27,7 +27,7 @@ fn a_foreign_page_a_foreign_name_and_nobody_get_nothing() {
         ),
         ("DELETE / HTTP/1.1\r\n".to_owned(), 405),
     ] {
-        assert_eq!(chair.ask(&wrong, "").status, status, "{wrong}");
+        assert_eq!(chair.request(&wrong, "").status, status, "{wrong}");
     }
     let foreign = Browser { host: desk.host.clone(), cookie: chair.cookie.clone(), code: String::new() };
     let mut stream = std::net::TcpStream::connect(&foreign.host).unwrap();
@@ -38,7 +38,7 @@ fn a_foreign_page_a_foreign_name_and_nobody_get_nothing() {
     assert!(answer.starts_with("HTTP/1.1 421"), "{answer}");
 
     for _ in 0..5 {
-        assert_eq!(nobody.post("/enter", &[("code", "AAAA-AAAA-AAAA")]).status, 403);
+        assert_eq!(anonymous.post("/enter", &[("code", "AAAA-AAAA-AAAA")]).status, 403);
     }
-    assert!(nobody.post("/enter", &[("code", &desk.code)]).body.contains("Wait a minute"));
+    assert!(anonymous.post("/enter", &[("code", &desk.code)]).body.contains("Wait a minute"));
 }

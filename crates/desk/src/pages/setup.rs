@@ -1,46 +1,47 @@
-//! Beginning an evening: the form, and what was understood of it before it counts.
+//! The setup form and its review page.
 
 use askama::Template;
+use saylau_i18n::tr;
 use saylau_tally::election::ContestKind;
 use saylau_tally::rules::CustomRule;
 
-use super::{Frame, Named, Typed};
-use crate::evening::{Definition, Person, Station};
+use super::{Fields, Frame, PersonRow};
+use crate::night::{Definition, Person, Station};
 
-/// Begins an evening.
+/// The setup form.
 #[derive(Template)]
-#[template(path = "begin.html")]
-pub struct Begin<'a> {
-    /// What is around it.
+#[template(path = "setup.html")]
+pub struct Setup<'a> {
+    /// The shared layout.
     pub frame: Frame<'a>,
-    /// The number of the request.
-    pub request: String,
-    /// Whether the folder holds an election that somebody else made.
+    /// The form's request ID.
+    pub request_id: String,
+    /// Whether the folder has an election that was not created with this form.
     pub known: bool,
-    /// What was typed before.
-    pub typed: Typed,
-    /// What cannot be so in it.
-    pub mistakes: Vec<String>,
+    /// The previous input.
+    pub typed: Fields,
+    /// The errors in that input.
+    pub errors: Vec<String>,
 }
 
-/// What was understood of an election, to be looked at once more.
+/// The parsed setup, for the chair to check.
 #[derive(Template)]
 #[template(path = "review.html")]
 pub struct Review<'a> {
     frame: Frame<'a>,
-    typed: &'a Typed,
+    typed: &'a Fields,
     title: &'a str,
     date: String,
-    /// That only a part of the election is counted.
+    /// A note that only a part of the election is counted.
     part: Option<String>,
     papers: Vec<Paper>,
     stations: &'a [Station],
     in_all: String,
-    people: Vec<Named>,
+    people: Vec<PersonRow>,
     /// The name of the commission, and its members with their roles.
     commission: Option<(String, Vec<(String, String)>)>,
-    /// What may be a mistake.
-    odd: Vec<String>,
+    /// Warnings about rows that may not be stations.
+    warnings: Vec<String>,
 }
 
 /// A ballot paper.
@@ -52,13 +53,13 @@ struct Paper {
 }
 
 impl<'a> Review<'a> {
-    /// The page for an election as the evening would have it.
-    pub fn of(
+    /// Creates the page.
+    pub fn new(
         frame: Frame<'a>,
         definition: &'a Definition,
         people: &[Person],
-        odd: Vec<String>,
-        typed: &'a Typed,
+        warnings: Vec<String>,
+        typed: &'a Fields,
     ) -> Self {
         let words = frame.words;
         let language = words.language();
@@ -71,32 +72,36 @@ impl<'a> Review<'a> {
                     ContestKind::Custom(CustomRule::Plurality { seats }) => Some(seats),
                     _ => constituency.seats,
                 }
-                .map(|seats| words.number("review-seats", seats)),
+                .map(|seats| tr!(words, "desk-review-seats", seats)),
                 options: constituency.options.iter().map(|option| option.name.get(language).to_owned()).collect(),
             })
         });
-        let voters = definition.stations.iter().filter_map(|station| station.on_list).sum();
-        let stations = u64::try_from(definition.stations.len()).unwrap_or(u64::MAX);
+        let voters: u64 = definition.stations.iter().filter_map(|station| station.on_list).sum();
+        let stations = definition.stations.len();
         Self {
             typed,
             title: definition.election.title.get(language),
             date: definition.election.date.to_string(),
-            part: definition.election.part.as_ref().map(|part| words.about("review-part", part.get(language))),
+            part: definition
+                .election
+                .part
+                .as_ref()
+                .map(|part| tr!(words, "desk-review-part", part = part.get(language))),
             papers: papers.collect(),
             stations: &definition.stations,
-            in_all: words.with("review-stations", &[&words.figure(stations), &words.figure(voters)]),
-            people: people.iter().map(|person| Named::of(person, words)).collect(),
+            in_all: tr!(words, "desk-review-stations", stations, voters),
+            people: people.iter().map(|person| PersonRow::new(person, words)).collect(),
             commission: None,
-            odd,
+            warnings,
             frame,
         }
     }
 
-    /// The page with those who sign.
+    /// Adds the commission that signs the result.
     #[cfg(feature = "desk")]
     pub(crate) fn signed_by(self, commission: Option<&saylau_tally::commission::Commission>) -> Self {
         let language = self.frame.words.language();
-        let words = saylau_i18n::Words::of(language);
+        let words = self.frame.words;
         let commission = commission.map(|commission| {
             let members = commission.members.iter().map(|member| {
                 (member.name.get(language).to_owned(), words.plain(&format!("role-{}", member.role.name())))
@@ -106,7 +111,7 @@ impl<'a> Review<'a> {
         Self { commission, ..self }
     }
 
-    /// The constituency of a station, where it has one of its own.
+    /// Returns a station's constituency, unless it is the nation.
     #[allow(clippy::unused_self, reason = "templates call methods")]
     fn place(&self, station: &Station) -> String {
         let own = station.constituencies.values().find(|id| **id != saylau_tally::text::Id::nation());

@@ -1,4 +1,4 @@
-//! What is voted on, where, and what stands on the protocols: all that is known before the evening.
+//! The election, its stations and the lines of their protocols.
 
 use std::collections::BTreeMap;
 
@@ -9,16 +9,16 @@ use saylau_tally::relations::contradictions;
 use saylau_tally::text::Id;
 use serde::{Deserialize, Serialize};
 
-/// The election as it stands before the first protocol.
+/// Everything that is known before the first protocol arrives.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Definition {
-    /// What is voted on.
+    /// The election.
     #[serde(deserialize_with = "saylau_record::reading::election")]
     pub election: Election,
-    /// For each contest the lines that its protocols have beside the votes, in their order.
+    /// The account lines on each contest's protocols, in order.
     pub accounts: BTreeMap<Id, Vec<Account>>,
-    /// The stations, in the order of the register.
+    /// The stations, in register order.
     pub stations: Vec<Station>,
 }
 
@@ -26,17 +26,17 @@ pub struct Definition {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Station {
-    /// Its number.
+    /// The station number.
     pub id: Id,
-    /// Where it is; empty where the register does not say it.
+    /// The address, or an empty string if the register has none.
     pub name: String,
-    /// The voters on its list, where the register has them.
+    /// The number of registered voters, if known.
     pub on_list: Option<u64>,
-    /// For each contest that is voted on there, the constituency.
+    /// The station's constituency in each of its contests.
     pub constituencies: BTreeMap<Id, Id>,
 }
 
-/// Names a sheet: the protocol of one station in one contest.
+/// Identifies a sheet, which is the protocol of one station in one contest.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SheetId {
@@ -46,26 +46,26 @@ pub struct SheetId {
     pub contest: Id,
 }
 
-/// The figures of a protocol by the names that their lines have in files. An account that is not here was not reported; 0 is a figure.
+/// The figures of a protocol, by line ID. A missing account was not reported, which is different from 0.
 pub type Figures = BTreeMap<String, u64>;
 
-/// What stands on a sheet: the accounts first, then the ballot paper.
+/// The lines of a sheet: the accounts first, then the ballot options.
 #[derive(Clone, Copy, Debug)]
 pub struct Form<'a> {
-    /// The lines beside the votes.
+    /// The account lines.
     pub accounts: &'a [Account],
-    /// The lines of the ballot paper.
+    /// The ballot options.
     pub options: &'a [BallotOption],
     votes_each: u64,
 }
 
 impl Definition {
-    /// The station of this number.
+    /// Returns the station with this number.
     pub fn station(&self, id: &Id) -> Option<&Station> {
         self.stations.iter().find(|station| station.id == *id)
     }
 
-    /// All sheets that the evening waits for, station by station.
+    /// Returns all expected sheets, in register order.
     pub fn sheets(&self) -> impl Iterator<Item = SheetId> {
         self.stations.iter().flat_map(|station| {
             let here = self.contests_at(station);
@@ -73,17 +73,17 @@ impl Definition {
         })
     }
 
-    /// What is voted on at a station, in the order of the election.
+    /// Returns the contests held at a station, in election order.
     pub fn contests_at<'a>(&'a self, station: &'a Station) -> impl Iterator<Item = &'a Contest> {
         self.election.contests.iter().filter(|contest| station.constituencies.contains_key(&contest.id))
     }
 
-    /// What stands on a sheet; nothing where there is no such sheet.
+    /// Returns the lines of a sheet, or `None` if there is no such sheet.
     pub fn form(&self, sheet: &SheetId) -> Option<Form<'_>> {
         self.form_at(self.station(&sheet.station)?, self.election.contest(&sheet.contest)?)
     }
 
-    /// All sheets with their stations and what stands on them, as [`Definition::sheets`] has them.
+    /// Returns all sheets with their stations and lines, in the order of [`Definition::sheets`].
     pub fn forms(&self) -> impl Iterator<Item = (SheetId, &Station, Form<'_>)> {
         self.stations.iter().flat_map(move |station| {
             self.contests_at(station).filter_map(move |contest| {
@@ -103,27 +103,27 @@ impl Definition {
 }
 
 impl<'a> Form<'a> {
-    /// The names of all lines in the order of the paper.
+    /// Returns the IDs of all lines, in the order on the paper.
     pub fn lines(&self) -> impl Iterator<Item = &'a str> {
         let options = self.options.iter().map(|option| option.id.as_str());
         self.accounts.iter().map(|account| account.name()).chain(options)
     }
 
-    /// Whether a line holds votes, which are never left empty.
+    /// Returns `true` if the line holds votes. Such a line cannot be left empty.
     pub fn has_votes(&self, line: &str) -> bool {
         self.options.iter().any(|option| option.id.as_str() == line)
     }
 
-    /// What does not add up, as `tally` has it. While votes are missing only the other lines are held against each other.
+    /// Checks that the figures add up. If some votes are missing, checks only the lines that do not depend on them.
     pub fn contradictions(&self, figures: &Figures) -> Vec<Finding> {
         let votes: Vec<u64> =
             self.options.iter().map_while(|option| figures.get(option.id.as_str()).copied()).collect();
-        let whole = votes.len() == self.options.len();
-        let beside_votes = |account: &&Account| whole || !matches!(account, Account::Invalid | Account::Valid);
-        let accounts = self.accounts.iter().filter(beside_votes);
+        let is_complete = votes.len() == self.options.len();
+        let is_checkable = |account: &&Account| is_complete || !matches!(account, Account::Invalid | Account::Valid);
+        let accounts = self.accounts.iter().filter(is_checkable);
         let accounts = accounts.filter_map(|account| Some((*account, *figures.get(account.name())?)));
-        let count = Count::of_station(if whole { votes } else { vec![0; self.options.len()] }, accounts);
-        // Figures have at most nine digits here, and no sum of them is too large.
+        let count = Count::of_station(if is_complete { votes } else { vec![0; self.options.len()] }, accounts);
+        // Figures have at most nine digits, so no sum overflows.
         contradictions(&count, self.votes_each).unwrap_or_default()
     }
 }

@@ -1,4 +1,4 @@
-//! A whole evening: a town of 12 stations in 3 constituencies, from nothing to a signed result and a correction of it.
+//! An end-to-end test with 12 stations in 3 constituencies, from setup to a corrected and signed result.
 
 use std::fs;
 use std::path::Path;
@@ -7,13 +7,13 @@ use std::process::{Command, Output};
 use crate::browser::{Browser, Page};
 use crate::{Desk, PROGRAM};
 
-/// An election whose commission has keys for tests.
+/// An election whose commission has test keys.
 pub(crate) const COMMISSION: &str =
     concat!(env!("CARGO_MANIFEST_DIR"), "/../../fixtures/oddities/a-commission-of-seven");
 
 const BALLOT: &str = "1; A. Akhmetov\n1; B. Berik\n2; V. Vali\n2; G. Gali\n3\tD. Dosova\n3\tE. Erkin\n3\tAgainst all";
 
-/// The figures of a protocol that adds up: so many for the first candidate, and so many for each other line of the ballot.
+/// Returns consistent figures with `first` votes for the first option and 10 for each other.
 pub(crate) fn figures(page: &Page, first: u64) -> Vec<(String, String)> {
     let fields = page.body.split("name=\"line ").skip(1).map(|rest| rest.split('"').next().unwrap().to_owned());
     let fields: Vec<String> = fields.collect();
@@ -37,15 +37,15 @@ fn send(browser: &mut Browser, page: &Page, typed: &[(String, String)]) -> Page 
     browser.send(page, "/type", &typed)
 }
 
-/// Somebody types a station's protocol as it adds up.
-pub(crate) fn reads(browser: &mut Browser, station: &str, first: u64) {
+/// Types consistent figures for a station.
+pub(crate) fn enter_protocol(browser: &mut Browser, station: &str, first: u64) {
     let page = browser.get(&format!("/type?station={station}"));
     let typed = figures(&page, first);
     let done = send(browser, &page, &typed);
     assert_eq!(done.status, 303, "{}", done.body);
 }
 
-pub(crate) fn receives(browser: &mut Browser, station: &str) {
+pub(crate) fn receive(browser: &mut Browser, station: &str) {
     let page = browser.get(&format!("/receive?station={station}"));
     assert_eq!(browser.send(&page, "/receive", &[("contest", "maslikhat")]).status, 303);
 }
@@ -54,8 +54,8 @@ fn saylau(arguments: &[&str]) -> Output {
     Command::new(PROGRAM).arg("--as-saylau").args(arguments).output().unwrap()
 }
 
-/// The chair begins the evening; the three people come in with the codes of their slips.
-pub(crate) fn begin(desk: &Desk) -> [Browser; 3] {
+/// Sets up the election and signs in the chair, the secretary and the typist.
+pub(crate) fn set_up(desk: &Desk) -> [Browser; 3] {
     let mut chair = desk.browser(&desk.code);
     let stations: Vec<String> =
         (1..=12).map(|number| format!("{number:03}; School No {number}; 500; {}", (number - 1) / 4 + 1)).collect();
@@ -78,31 +78,30 @@ pub(crate) fn begin(desk: &Desk) -> [Browser; 3] {
     ];
     let page = chair.get("/");
     let incomplete = chair.send(&page, "/begin", &fields[..7]);
-    assert!(incomplete.status == 422 && incomplete.body.contains("School No 12"), "what was typed stays");
+    assert!(incomplete.status == 422 && incomplete.body.contains("School No 12"), "the input is kept");
     let shown = chair.send(&page, "/begin", &fields);
     assert!(shown.status == 200 && shown.body.contains("Stations: 12, voters: 6,000"), "{}", shown.body);
     let done = chair.send(&page, "/begin", &[&fields[..], &[("checked", "yes")]].concat());
     assert_eq!(done.status, 303, "{}", done.body);
-    let slips = chair.post("/slips", &[]).body;
-    let codes: Vec<&str> = slips.split("class=\"code\">").skip(1).map(|rest| rest.split('<').next().unwrap()).collect();
-    [codes[0], codes[1], codes[2]].map(|code| desk.browser(code))
+    let codes = chair.issue_codes("");
+    [0, 1, 2].map(|index| desk.browser(&codes[index]))
 }
 
-/// Two people read a protocol differently, and a third types the line that differs. Nobody is shown what another typed.
+/// Makes two entries differ and resolves them with a third. Nobody sees another's entry.
 fn misread(first: &mut Browser, second: &mut Browser, third: &mut Browser, station: &str) {
-    reads(first, station, 77);
+    enter_protocol(first, station, 77);
     let page = second.get(&format!("/type?station={station}"));
-    assert!(!page.body.contains("value=\"77\""), "the second reader sees nothing of the first reading");
+    assert!(!page.body.contains("value=\"77\""), "the first entry is hidden");
     let mut typed = figures(&page, 77);
     let line = typed.iter().position(|(_, value)| value == "77").unwrap();
     typed[line].1 = "71".into();
-    // It does not add up, so the reader is asked once.
-    let asked = send(second, &page, &typed);
-    assert!(asked.status == 422 && asked.body.contains("name=\"seen\""), "{}", asked.body);
-    let done = send(second, &asked, &typed);
+    // The figures do not add up, so the typist must confirm them.
+    let prompt = send(second, &page, &typed);
+    assert!(prompt.status == 422 && prompt.body.contains("name=\"seen\""), "{}", prompt.body);
+    let done = send(second, &prompt, &typed);
     assert_eq!((done.status, done.header("Location")), (303, format!("/?done={station}").as_str()));
     let again = second.get(&format!("/type?station={station}")).body;
-    assert!(again.contains("You have typed this protocol"), "the second reader is not told that anything differs");
+    assert!(again.contains("You have already typed this protocol"), "the difference is not revealed");
 
     let page = third.get(&format!("/type?station={station}"));
     assert_eq!(page.body.matches("inputmode").count(), 1, "one line differs");
@@ -110,15 +109,15 @@ fn misread(first: &mut Browser, second: &mut Browser, third: &mut Browser, stati
     assert_eq!(send(third, &page, &[(typed[line].0.clone(), "77".to_owned())]).status, 303);
 }
 
-/// A protocol does not add up on paper: it goes back, and comes again.
-fn sent_back(chair: &mut Browser, secretary: &mut Browser, typist: &mut Browser, station: &str) {
-    for reader in [&mut *chair, typist] {
-        let page = reader.get(&format!("/type?station={station}"));
+/// Sends back a protocol that does not add up, and counts its replacement.
+fn send_back(chair: &mut Browser, secretary: &mut Browser, typist: &mut Browser, station: &str) {
+    for user in [&mut *chair, typist] {
+        let page = user.get(&format!("/type?station={station}"));
         let mut typed = figures(&page, 80);
         typed[4].1 = "102".into();
-        let asked = send(reader, &page, &typed);
-        assert!(asked.body.contains("The box held 102 ballots"), "{}", asked.body);
-        assert_eq!(send(reader, &asked, &typed).status, 303);
+        let prompt = send(user, &page, &typed);
+        assert!(prompt.body.contains("The box held 102 ballots"), "{}", prompt.body);
+        assert_eq!(send(user, &prompt, &typed).status, 303);
     }
     let query = format!("station={station}&contest=maslikhat");
     assert!(secretary.get("/").body.contains("Does not add up"));
@@ -126,9 +125,9 @@ fn sent_back(chair: &mut Browser, secretary: &mut Browser, typist: &mut Browser,
     let back = secretary.send(&page, "/send-back", &[("reason", "count the ballots in the box again")]);
     let slip = secretary.get(back.header("Location")).body;
     assert!(slip.contains("The box held 102 ballots") && slip.contains("count the ballots in the box again"));
-    receives(secretary, station);
-    reads(secretary, station, 80);
-    reads(chair, station, 80);
+    receive(secretary, station);
+    enter_protocol(secretary, station, 80);
+    enter_protocol(chair, station, 80);
 }
 
 fn file(folder: &Path, name: &str) -> String {
@@ -136,27 +135,27 @@ fn file(folder: &Path, name: &str) -> String {
 }
 
 #[test]
-fn a_town_goes_from_nothing_to_a_signed_result() {
+fn setup_to_signed_result() {
     let place = tempfile::tempdir().unwrap();
     let folder = place.path().join("town");
     let desk = Desk::start(&folder, "0");
-    let [mut chair, mut secretary, mut typist] = begin(&desk);
+    let [mut chair, mut secretary, mut typist] = set_up(&desk);
 
     for number in 1..=6 {
         let station = format!("{number:03}");
-        receives(&mut typist, &station);
+        receive(&mut typist, &station);
         match number {
             3 => misread(&mut chair, &mut typist, &mut secretary, &station),
-            5 => sent_back(&mut chair, &mut secretary, &mut typist, &station),
+            5 => send_back(&mut chair, &mut secretary, &mut typist, &station),
             _ => {
-                reads(&mut typist, &station, 50 + number);
-                reads(&mut secretary, &station, 50 + number);
+                enter_protocol(&mut typist, &station, 50 + number);
+                enter_protocol(&mut secretary, &station, 50 + number);
             }
         }
     }
 
-    // The power dies while the chair is typing, and the answer to the typist is lost.
-    receives(&mut typist, "007");
+    // The power fails while the chair is typing, and the typist's response is lost.
+    receive(&mut typist, "007");
     let page = typist.get("/type?station=7");
     let typed = figures(&page, 60);
     assert_eq!(send(&mut typist, &page, &typed).status, 303);
@@ -168,36 +167,33 @@ fn a_town_goes_from_nothing_to_a_signed_result() {
     let port = desk.port();
     drop(desk);
     let desk = Desk::start(&folder, &port);
-    assert_eq!(send(&mut typist, &page, &typed).status, 303, "the same request has the same answer");
-    assert!(typist.get("/type?station=007").body.contains("You have typed this protocol"), "and counts once");
-    assert!(chair.get("/type?station=007").body.contains("value=\"500\""), "what was typed is still there");
-    reads(&mut chair, "007", 60);
+    assert_eq!(send(&mut typist, &page, &typed).status, 303, "a repeated request succeeds");
+    assert!(typist.get("/type?station=007").body.contains("You have already typed this protocol"), "and counts once");
+    assert!(chair.get("/type?station=007").body.contains("value=\"500\""), "the draft is kept");
+    enter_protocol(&mut chair, "007", 60);
 
     for number in 8..=11 {
         let station = format!("{number:03}");
-        receives(&mut secretary, &station);
-        reads(&mut secretary, &station, 50 + number);
-        reads(&mut typist, &station, 50 + number);
+        receive(&mut secretary, &station);
+        enter_protocol(&mut secretary, &station, 50 + number);
+        enter_protocol(&mut typist, &station, 50 + number);
     }
-    // The last station is late, and without it there is no result.
+    // The last station is late, which blocks closing.
     let page = chair.get("/close");
     assert!(page.body.contains("012") && page.body.contains("disabled"));
     assert_eq!(chair.send(&page, "/close", &[]).status, 422);
-    receives(&mut typist, "12");
-    reads(&mut chair, "012", 70);
-    reads(&mut typist, "012", 70);
+    receive(&mut typist, "12");
+    enter_protocol(&mut chair, "012", 70);
+    enter_protocol(&mut typist, "012", 70);
     let page = chair.get("/close");
     let unasked = chair.post("/close", &[("slip", "AAAA-AAAA-AAAA")]);
-    assert!(
-        unasked.status == 422 && unasked.body.contains("Type the code on your slip"),
-        "an open screen closes nothing"
-    );
+    assert!(unasked.status == 422 && unasked.body.contains("Enter the code on your slip"), "closing needs the code");
     assert_eq!(chair.send(&page, "/close", &[]).status, 303);
     let page = chair.get("/close");
     let done = chair.send(&page, "/certify", &[]);
     assert_eq!(done.status, 303, "{}", done.body);
 
-    // Without the desk the folder gives the same record.
+    // `saylau certify` produces the same record from the folder.
     let again = place.path().join("again");
     let output = saylau(&["certify", folder.to_str().unwrap(), "--out", again.to_str().unwrap()]);
     assert!(output.status.success(), "{output:?}");
@@ -212,20 +208,20 @@ fn a_town_goes_from_nothing_to_a_signed_result() {
     assert!(record.contains("\"replaces\"") && record.contains("recount by act 7"));
     assert!(file(&folder, "corrections.csv").contains(",Aigul,recount by act 7,maslikhat,001,A. Akhmetov,51,50,1"));
 
-    two_sign(&mut chair, &folder);
+    sign_twice(&mut chair, &folder);
     let log = secretary.get("/log").body;
     assert!(log.contains("005 Maslikhat: sent back. count the ballots in the box again"), "{log}");
     drop(desk);
 }
 
-/// A figure turns out to be wrong after the result: one person finds it, another confirms it, and a second result names the first.
+/// Proposes and confirms two corrections, and certifies a second result.
 fn correct(chair: &mut Browser, secretary: &mut Browser) {
     for (line, new) in [("A. Akhmetov", "50"), ("B. Berik", "11")] {
         let page = secretary.get("/correct?station=001");
         let fields = [("line", line), ("new", new), ("reason", "recount by act 7")];
         let mut done = secretary.send(&page, "/correct", &fields);
         if new == "50" {
-            // One vote fewer, and the boxes are not accounted for; the second correction puts that right.
+            // With one vote fewer, the figures do not add up until the second correction.
             assert!(done.status == 422 && done.body.contains("make 63."), "{}", done.body);
             done = secretary.send(&done, "/correct", &fields);
         }
@@ -239,14 +235,14 @@ fn correct(chair: &mut Browser, secretary: &mut Browser) {
     assert_eq!(done.status, 303, "{}", done.body);
 }
 
-/// A member signs a result with their key.
+/// Signs a result with a member's key.
 pub(crate) fn sign(result: &Path, name: &str) {
     let output = saylau(&["sign", result.to_str().unwrap(), "--key", &format!("{COMMISSION}/keys/{name}")]);
     assert!(output.status.success(), "{output:?}");
 }
 
-/// Two of three members sign with their keys, and the page says who did.
-fn two_sign(chair: &mut Browser, folder: &Path) {
+/// Signs with two of three keys, and checks the page and `saylau verify`.
+fn sign_twice(chair: &mut Browser, folder: &Path) {
     let result = folder.join("result-2");
     for name in ["aigul", "elena"] {
         sign(&result, name);
