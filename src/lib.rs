@@ -1,6 +1,6 @@
-//! Saylau counts an election, decides it by the Constitution of Kazakhstan or by a rule that you name, and gives a
-//! result that anyone can verify. It does what `saylau certify` does and writes the same bytes. Begin with
-//! [`Election`].
+//! Saylau counts an election, decides it under the Constitution of Kazakhstan or a rule of your choice, and produces a
+//! result that anyone can verify. The library does what `saylau certify` does and writes the same bytes. The entry
+//! point is [`Election`].
 //!
 //! ```
 //! use saylau::{Date, Election, Input, Kind, Language, Verdict};
@@ -14,8 +14,8 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! The [`Reading`] shows which role each column was given. Where the files leave a doubt,
-//! or the law leaves something open, the [`Error`] has a [`Question`] with the answers that settle it:
+//! A [`Reading`] shows the role assigned to each column. If the files are ambiguous or the law leaves something open,
+//! the [`Error`] contains a [`Question`] and its possible answers:
 //!
 //! ```
 //! use saylau::{Date, Election, Input, Kind, Language};
@@ -30,11 +30,12 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! An [`Input`] is a file, bytes, or anything that can be read by ranges. Without files, no file system is used.
+//! An [`Input`] is a file, a byte buffer, or any source that can be read in ranges. If all inputs are in memory, the
+//! file system is not used.
 //!
 //! To count with fewer dependencies, use `saylau-ingest`, `saylau-tally` and `saylau-report`.
 //!
-//! The default feature `cli` builds the program. Add the library with `--no-default-features` to leave that out.
+//! The default feature `cli` builds the program. Use `--no-default-features` if you need only the library.
 
 pub use jiff::civil::Date;
 pub use saylau_job::{
@@ -49,7 +50,7 @@ pub use saylau_tally::text::Language;
 pub use saylau_tally::{Base, Method, Threshold, ThresholdIn, Verdict};
 pub use saylau_tally::{Kind, Rule};
 
-/// The programs that the manual shows are compiled and run.
+/// Compiles and runs the examples in the library guide.
 #[cfg(doctest)]
 #[doc = include_str!("../docs/guides/library.md")]
 struct Guide;

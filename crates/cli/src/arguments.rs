@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use clap::{CommandFactory, Parser, Subcommand, ValueEnum};
 use jiff::civil::Date;
-use saylau_job::paths::{nameless, result_beside};
+use saylau_job::paths::{missing_output_error, sibling_result_path};
 use saylau_record::staging::parent;
 use saylau_report::shell_word;
 use saylau_sources::values;
@@ -195,7 +195,7 @@ pub(crate) fn sibling_path(path: &Path, suffix: &str) -> Option<PathBuf> {
 /// Like [`sibling_path`], but returns a path that does not exist yet. If `town` exists, tries `town-2`, then `town-3`,
 /// and so on.
 pub(crate) fn unused_sibling_path(path: &Path, suffix: &str) -> Result<PathBuf, Failure> {
-    let first = sibling_path(path, suffix).ok_or_else(nameless)?;
+    let first = sibling_path(path, suffix).ok_or_else(missing_output_error)?;
     let numbered = (2..).filter_map(|number: u64| sibling_path(&first, &format!("-{number}")));
     let is_unused = |path: &PathBuf| path.symlink_metadata().is_err();
     Ok(iter::once(first.clone()).chain(numbered).find(is_unused).unwrap_or(first))
@@ -208,7 +208,7 @@ pub(crate) fn is_in_folder(file: &Path, folder: &Path) -> bool {
 
 /// Returns the command that certifies the election in `folder` and writes the result next to it.
 pub(crate) fn certify_command(folder: &Path) -> String {
-    let result = result_beside(folder);
+    let result = sibling_result_path(folder);
     let folder: PathBuf = folder.components().collect();
     format!("saylau certify {} --out {}", shell_word(&folder), shell_word(&result))
 }

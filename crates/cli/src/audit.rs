@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use saylau_i18n::Phrases;
 use saylau_i18n::message::msg;
-use saylau_job::paths::nameless;
+use saylau_job::paths::missing_output_error;
 use saylau_record::audit::frame::{Frame, Refusal, Scope};
 use saylau_record::audit::plan::Plan;
 use saylau_record::audit::record::{Audit, AuditRecord, Audited, COUNTS, FILE, Terms};
@@ -314,7 +314,7 @@ fn check_no_counts_lost(path: &Path, audit: &Audit, audited: &Audited) -> Result
 
 /// Returns the audit folder, creating it if necessary.
 fn ensure_audit_folder(result: &Path, draw_args: &DrawArgs) -> Result<PathBuf, Failure> {
-    let out = draw_args.out.clone().or_else(|| sibling_path(result, "-audit")).ok_or_else(nameless)?;
+    let out = draw_args.out.clone().or_else(|| sibling_path(result, "-audit")).ok_or_else(missing_output_error)?;
     let access_error = |error| msg!("output-folder-unusable", path = out.display(), error);
     let canonical = if out.exists() { &out } else { parent(&out) }.canonicalize().map_err(access_error)?;
     if canonical.starts_with(result.canonicalize()?) {

@@ -25,7 +25,7 @@ use crate::output::{print_json, quiet, stderr, stdout};
 use crate::overwrite::OutputKind;
 use job::Job;
 use sample::Sample;
-use saylau_job::paths::cannot;
+use saylau_job::paths::io_error;
 use scanner::Stages;
 
 const EXAMPLE: &str = "\
@@ -122,7 +122,7 @@ pub(crate) fn run(arguments: &Arguments, threads: Option<u16>) -> Result<Exit, F
     let Arguments { files, sample_args, election_args, rounds, .. } = arguments;
     if let Some(path) = &sample_args.write {
         OutputKind::GeneratedBallots.check_overwrite(path)?;
-        sample_args.write(path).map_err(|error| cannot(&msg!("verb-write"), path, &error))?;
+        sample_args.write(path).map_err(|error| io_error(&msg!("verb-write"), path, &error))?;
         return Ok(Exit::Success);
     }
     let available = || std::thread::available_parallelism().map_or(1, NonZeroUsize::get);
@@ -148,7 +148,7 @@ pub(crate) fn run(arguments: &Arguments, threads: Option<u16>) -> Result<Exit, F
         print_status(&if round == 0 { "Warming up".to_owned() } else { format!("Round {round} of {rounds}") })?;
         match job.run(round > 0) {
             // Too few generated ballots cannot be decided, but the scanner's timings are still valid.
-            Err(_) if stages.is_some() && !election_args.election(&[]).is_said() => break,
+            Err(_) if stages.is_some() && !election_args.election(&[]).has_options() => break,
             result => result?,
         }
     }

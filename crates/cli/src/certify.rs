@@ -160,10 +160,10 @@ fn report_undecided(
     raw_args: &[OsString],
     (lang, format): (Language, MessageFormat),
 ) -> Result<Exit, Failure> {
-    let (folder, certification) = (counted.keep_undecided(out)?, counted.certification()?);
+    let (folder, certification) = (counted.save_undecided(out)?, counted.certification()?);
     // No result is written, so list the assumptions here.
-    reading.extend(counted.drafted().into_iter().flat_map(|planned| assumptions_to_check(&planned.plan, lang)));
-    let next = advice::for_questions(&Question::of_refusal(&certification), &advice::shell_join(raw_args));
+    reading.extend(counted.drafted().into_iter().flat_map(|plan| assumptions_to_check(plan, lang)));
+    let next = advice::for_questions(&Question::from_certification(&certification), &advice::shell_join(raw_args));
     let next = next.as_ref().map(|next| next.get(lang));
     print_refusal(FileLines::from_counted(counted, &folder), &certification, (&reading, next), lang, format)?;
     if counted.drafted().is_some() && format == MessageFormat::Text && !quiet() {

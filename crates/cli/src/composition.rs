@@ -79,7 +79,7 @@ fn read_seats(arguments: &Arguments) -> Result<Seats, Failure> {
     match &arguments.folders[..] {
         [folder] if !folder.join("record.json").is_file() || folder.join("election.toml").is_file() => {
             let election = Election::stored(Input::path(folder)).with("law", &arguments.law);
-            Ok(Seats::of_decided(&election.with("max-bytes", max_bytes()).count()?.decided))
+            Ok(Seats::from_decided(&election.with("max-bytes", max_bytes()).count()?.decided))
         }
         _ if arguments.law.is_some() => Err(msg!("law-option-on-result").into()),
         results => Seats::new(&results.iter().map(Input::path).collect::<Vec<_>>()),

@@ -75,7 +75,7 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
         .with("same", &arguments.same);
     match &arguments.second[..] {
         [second] if second.is_dir() || (!second.exists() && second.extension().is_none()) => {
-            if second.is_dir() && (files.is_said() || arguments.against.is_some()) {
+            if second.is_dir() && (files.has_options() || arguments.against.is_some()) {
                 return Err(msg!("observer-options-only").into());
             }
             diff_results(arguments, second)
@@ -119,7 +119,7 @@ fn diff_observer(arguments: &Arguments, files: Election, format: MessageFormat) 
     let is_referendum = election.contests.iter().all(|contest| matches!(contest.kind, ContestKind::Referendum { .. }));
     let files = if is_referendum { files.option("kind", "referendum").option("date", election.date) } else { files };
     // A subset of stations decides no outcome, so skip the checks that guard one.
-    let mut plan = files.plan(Purpose::Sums, Digests::Unseen)?.plan;
+    let mut plan = files.plan(Purpose::Sums, Digests::Unseen)?;
     let mut loaded = plan.sums()?;
     if restore_stations(&mut loaded) || format == MessageFormat::Json {
         print_row_findings(&loaded.findings, &loaded.set_aside, language, format)?;

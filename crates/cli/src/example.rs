@@ -12,7 +12,7 @@ use serde_json::json;
 
 use crate::arguments::{LangArg, certify_command};
 use crate::exit::{Exit, Failure, report_written_files};
-use saylau_job::paths::{cannot, exists};
+use saylau_job::paths::{already_exists_error, io_error};
 
 const EXAMPLE: &str = "\
 Examples:
@@ -97,13 +97,14 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let (name, files) = arguments.what.folder();
     let out = arguments.out.as_deref().unwrap_or(Path::new(name));
     if out.symlink_metadata().is_ok() {
-        return Err(exists(out));
+        return Err(already_exists_error(out));
     }
     let staging = Staging::of(out)?;
     let staged = staging.join("folder");
-    fs::create_dir(&staged).map_err(|error| cannot(&msg!("verb-make"), &staged, &error))?;
+    fs::create_dir(&staged).map_err(|error| io_error(&msg!("verb-make"), &staged, &error))?;
     for (name, content) in files {
-        fs::write(staged.join(name), content).map_err(|error| cannot(&msg!("verb-write"), &out.join(name), &error))?;
+        fs::write(staged.join(name), content)
+            .map_err(|error| io_error(&msg!("verb-write"), &out.join(name), &error))?;
     }
     staging.put("folder", out)?;
     let files: Vec<PathBuf> = files.iter().map(|(name, _)| out.join(name)).collect();

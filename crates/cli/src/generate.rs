@@ -7,7 +7,7 @@ use std::path::PathBuf;
 use clap::ValueEnum;
 use saylau_i18n::message::msg;
 use saylau_ingest::{Options, load};
-use saylau_job::with_settings_of;
+use saylau_job::copy_settings;
 use saylau_record::staging::Staging;
 
 use crate::arguments::certify_command;
@@ -118,7 +118,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let staging = Staging::of(&arguments.out)?;
     let Generated { stations, ballots, bytes, faults } = generate(base, &settings, &staging.join("folder"))?;
     let definition = staging.join("folder/election.toml");
-    fs::write(&definition, with_settings_of(&fs::read_to_string(&definition)?, &loaded)?)?;
+    fs::write(&definition, copy_settings(&fs::read_to_string(&definition)?, &loaded)?)?;
     staging.put("folder", &arguments.out)?;
     let out = arguments.out.display();
     let mut next = format!("next: {}", certify_command(&arguments.out));

@@ -6,8 +6,8 @@ use jiff::civil::Date;
 use saylau_i18n::Phrases;
 use saylau_i18n::message::msg;
 use saylau_ingest::Digests;
-use saylau_job::paths::{exists, without_endings};
-use saylau_job::{Beginning, Election, NewContest, NewOption, Plan, Purpose, Reading, election_folder, guards};
+use saylau_job::paths::{already_exists_error, strip_extensions};
+use saylau_job::{Election, ElectionSetup, NewContest, NewOption, Plan, Purpose, Reading, election_folder, validate};
 use saylau_tally::text::{Language, visible};
 use saylau_tally::{Kind, Rule};
 use serde_json::json;
@@ -66,7 +66,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     }
     let toml = out.join("election.toml");
     if toml.symlink_metadata().is_ok() {
-        return Err(exists(&toml));
+        return Err(already_exists_error(&toml));
     }
     if let Some(date) = arguments.election_args.date.filter(|_| arguments.files.is_empty()) {
         return init_without_files(
@@ -76,20 +76,20 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
             &arguments.commission.add_to(arguments.election_args.election(&[])),
         );
     }
-    let mut planned = arguments.election_args.with_progress(&arguments.files, |election| {
+    let mut plan = arguments.election_args.with_progress(&arguments.files, |election| {
         arguments.commission.add_to(election).plan(Purpose::Draft, Digests::Unseen)
     })?;
-    guards::has_every_day(&planned.plan)?;
-    let written = election_folder::write(&mut planned, out)?;
-    let (reading, language) = (Reading::of(&planned.plan), arguments.lang.into());
+    validate::require_second_date(&plan)?;
+    let written = election_folder::write(&mut plan, out)?;
+    let (reading, language) = (Reading::from_plan(&plan), arguments.lang.into());
     let messages = [notes(&reading, language), warnings(&reading, language)].concat();
-    NewElection { plan: Some(planned.plan), reading, messages, written }.report(arguments, out)
+    NewElection { plan: Some(plan), reading, messages, written }.report(arguments, out)
 }
 
 /// Returns the default output folder, such as `town` for `town.csv`.
 fn default_folder(files: &[PathBuf]) -> Result<PathBuf, Failure> {
     let Some(first) = files.first() else { return unused_sibling_path(Path::new("election"), "") };
-    let name = without_endings(first);
+    let name = strip_extensions(first);
     unused_sibling_path(&name, if name == *first { "-election" } else { "" })
 }
 
@@ -139,7 +139,7 @@ fn init_without_files(arguments: &Arguments, out: &Path, date: Date, election: &
     if rule_args.threshold_in.is_some() || !rule_args.list_threshold.is_empty() || !rule_args.others.is_empty() {
         return Err(msg!("options-need-votes").into());
     }
-    guards::ranked_options_fit(election.choices())?;
+    validate::check_ranked_options(election.choices())?;
     if rule_args.rule.is_some_and(Rule::is_ranked) {
         return Err(msg!("ranked-needs-ballots").into());
     }
@@ -157,7 +157,7 @@ fn init_without_files(arguments: &Arguments, out: &Path, date: Date, election: &
         .unwrap_or_else(|| election.choices().default_title().get(arguments.lang.into()).to_owned());
     let options = arguments.ballot.iter().map(option).collect();
     let contests = vec![NewContest { kind: rule_args.kind, title: title.clone(), options, seats: None }];
-    let beginning = Beginning { title, date, contests, stations: Vec::new(), commission: Vec::new() };
+    let beginning = ElectionSetup { title, date, contests, stations: Vec::new(), commission: Vec::new() };
     let files = election.empty_files(&beginning)?;
     let tables = files
         .iter()
@@ -166,7 +166,7 @@ fn init_without_files(arguments: &Arguments, out: &Path, date: Date, election: &
     let tables = tables.collect::<Vec<_>>().join(", ");
     let fill_in = Phrases::of(arguments.lang.into()).say("init-fill-in", &[("files", &tables)]);
     let texts: Vec<_> = files.iter().map(|(name, text)| (&**name, &**text)).collect();
-    let written = election_folder::put(out, &texts)?;
+    let written = election_folder::write_texts(out, &texts)?;
     NewElection { plan: None, reading: Reading::default(), messages: vec![fill_in], written }.report(arguments, out)
 }
 

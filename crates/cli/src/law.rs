@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use crate::arguments::LangArg;
 use crate::exit::{Exit, Failure};
 use crate::output::print_json_or;
-use saylau_job::edition_named;
+use saylau_job::find_edition;
 
 const EXAMPLE: &str = "\
 Examples:
@@ -49,11 +49,11 @@ pub(crate) struct Arguments {
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let language = arguments.lang.into();
-    let edition = arguments.edition.as_deref().map(edition_named).transpose()?;
+    let edition = arguments.edition.as_deref().map(find_edition).transpose()?;
     let article = Some(arguments.article.join(" ")).filter(|query| !query.is_empty());
     let (text, object) = match (arguments.diff.as_deref(), article, edition) {
         (Some([from, to]), ..) => {
-            let (from, to) = (edition_named(from)?, edition_named(to)?);
+            let (from, to) = (find_edition(from)?, find_edition(to)?);
             (render_editions_apart(from, to, language), diff_to_json(from, to))
         }
         (_, None, Some(edition)) if !arguments.sources => {

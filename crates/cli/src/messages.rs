@@ -58,7 +58,7 @@ impl<'a> FileLines<'a> {
 
     /// Returns the lines of an election that was counted from input files or from its folder.
     pub(crate) fn from_counted(counted: &'a Counted, folder: &'a Path) -> Self {
-        let originals = counted.drafted().map_or_default(|planned| &planned.plan.files[..]);
+        let originals = counted.drafted().map_or_default(|plan| &plan.files[..]);
         Self { originals, ..Self::new(&counted.decided, folder) }
     }
 
@@ -109,7 +109,7 @@ pub(crate) fn print_refusal(
     if format == MessageFormat::Json {
         let mut lines = certification_json(files, certification, language);
         if let Some(last) = lines.last_mut() {
-            last["questions"] = questions_json(&Question::of_refusal(certification), language);
+            last["questions"] = questions_json(&Question::from_certification(certification), language);
         }
         return eprint_json_lines(&lines);
     }

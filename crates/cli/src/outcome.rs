@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 
 use saylau_i18n::message::msg;
 use saylau_ingest::Loaded;
-use saylau_job::paths::cannot;
-use saylau_job::{Decided, edition_named, guards};
+use saylau_job::paths::io_error;
+use saylau_job::{Decided, find_edition, validate};
 use saylau_record::put_files::put_files;
 use saylau_record::staging::parent;
 use saylau_report::{Documents, Origin, Summary};
@@ -74,7 +74,7 @@ impl OutcomeArgs {
         // The date is only needed to select the law, unless it appears in the output.
         let needs_date = !rule_args.has_kind_or_rule() || prints_date || self.page.is_some();
         if self.wants_outcome() && needs_date {
-            guards::has_rule_and_day(self.election_args.election(&[]).choices())
+            validate::require_rule_and_date(self.election_args.election(&[]).choices())
         } else {
             Ok(())
         }
@@ -82,8 +82,8 @@ impl OutcomeArgs {
 
     /// Decides the election as `certify` does, and writes the page if `--page` was given.
     pub(crate) fn decide(&self, files: &[PathBuf], loaded: Loaded) -> Result<Documents, Failure> {
-        let edition = self.election_args.law.as_deref().map(edition_named).transpose()?;
-        let decided = Decided::of_loaded(Path::new(""), loaded, edition)?;
+        let edition = self.election_args.law.as_deref().map(find_edition).transpose()?;
+        let decided = Decided::from_loaded(Path::new(""), loaded, edition)?;
         let provisional = !decided.certification(false)?.can_be_certified();
         let documents = Documents::of(&decided.certification(provisional)?.with_merging(self.secrecy.merges_small()))?;
         if let Some(page) = &self.page {
@@ -109,6 +109,6 @@ fn write_page(bytes: &[u8], page: &Path, files: &[PathBuf]) -> Result<(), Failur
         return Err(msg!("page-overwrites-input", path = page.display()).into());
     }
     OutputKind::Page.check_overwrite(page)?;
-    fs::create_dir_all(parent(page)).map_err(|error| cannot(&msg!("verb-write"), page, &error))?;
+    fs::create_dir_all(parent(page)).map_err(|error| io_error(&msg!("verb-write"), page, &error))?;
     Ok(put_files(&[(page, bytes)])?)
 }

@@ -9,7 +9,7 @@ use saylau_i18n::message::msg;
 
 use crate::bench::sample::CHOICES;
 use crate::exit::Failure;
-use saylau_job::paths::cannot;
+use saylau_job::paths::io_error;
 
 /// A kind of file that this program writes.
 #[derive(Clone, Copy)]
@@ -33,7 +33,7 @@ impl OutputKind {
         let mut bytes = Vec::new();
         File::open(path)
             .and_then(|file| file.take(MAX_SNIFF_BYTES).read_to_end(&mut bytes))
-            .map_err(|error| cannot(&msg!("verb-read"), path, &error))?;
+            .map_err(|error| io_error(&msg!("verb-read"), path, &error))?;
         if self.matches(&String::from_utf8_lossy(&bytes)) {
             return Ok(());
         }

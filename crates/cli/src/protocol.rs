@@ -3,7 +3,7 @@
 use std::path::PathBuf;
 
 use saylau_i18n::message::msg;
-use saylau_job::paths::nameless;
+use saylau_job::paths::missing_output_error;
 use saylau_record::put_files::put_files;
 use saylau_record::staging::parent;
 use saylau_report::protocol_page;
@@ -48,7 +48,7 @@ pub(crate) struct Arguments {
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let file = match arguments.pdf.as_ref().or(arguments.out.as_ref()) {
         Some(file) => file.clone(),
-        None => sibling_path(&arguments.result, "-protocol.html").ok_or_else(nameless)?,
+        None => sibling_path(&arguments.result, "-protocol.html").ok_or_else(missing_output_error)?,
     };
     let folder = parent(&file);
     if is_in_folder(&file, &arguments.result) {

@@ -25,7 +25,8 @@ pub(crate) fn plan_lines(plan: &Plan, language: Language) -> Vec<String> {
 
 /// Like [`plan_lines`], followed by the ballot papers if the files contain ballots.
 pub(crate) fn detailed_lines(reading: &Reading, language: Language) -> Vec<String> {
-    let papers = reading.is_closed().map(|is_closed| paper_lines(is_closed, reading.ballot_papers(), language));
+    let papers =
+        reading.has_explicit_papers().map(|is_closed| paper_lines(is_closed, reading.ballot_papers(), language));
     let lines = reading.lines(language).into_iter().map(|line| visible(line).into_owned());
     lines.chain(papers.into_iter().flatten()).collect()
 }
@@ -47,7 +48,7 @@ pub(crate) fn input_summary(files: &[PathBuf], reading: &Reading, record: &Recor
 
 /// Returns a short description of how the files were read.
 pub(crate) fn short_lines(reading: &Reading, language: Language) -> Vec<String> {
-    reading.in_short().iter().map(|line| line.get(language).to_owned()).collect()
+    reading.summary().iter().map(|line| line.get(language).to_owned()).collect()
 }
 
 /// Returns the notes to print when an election folder is written.

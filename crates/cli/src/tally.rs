@@ -28,7 +28,7 @@ use crate::outcome::OutcomeArgs;
 use crate::output::{eprint, print, quiet, stdout};
 use crate::reading::{input_summary, plan_lines, reading_json};
 use crate::{advice, ranked};
-use saylau_job::guards::{ask_about_numbers, has_every_day, is_complete};
+use saylau_job::validate::{check_duplicate_ballots, require_complete, require_second_date};
 use saylau_job::{Plan, Purpose, Question, Reading};
 
 const EXAMPLE: &str = "\
@@ -93,18 +93,21 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
     let purpose = if wants_outcome { Purpose::Outcome } else { Purpose::Sums };
     let digests =
         if wants_outcome || matches!(output_format, Format::Json) { Digests::Wanted } else { Digests::Unseen };
-    let mut plan = outcome.election_args.with_progress(files, |election| election.plan(purpose, digests))?.plan;
+    let mut plan = outcome.election_args.with_progress(files, |election| election.plan(purpose, digests))?;
     if outcome.page.is_some() {
-        has_every_day(&plan)?;
+        require_second_date(&plan)?;
     }
     let to_decide = plan.count.as_ref().ok().filter(|_| wants_outcome).cloned();
-    let reading =
-        if wants_outcome || matches!(output_format, Format::Json) { Reading::of(&plan) } else { Reading::default() };
+    let reading = if wants_outcome || matches!(output_format, Format::Json) {
+        Reading::from_plan(&plan)
+    } else {
+        Reading::default()
+    };
     let loaded = plan.sums()?;
-    ask_about_numbers(&loaded)?;
+    check_duplicate_ballots(&loaded)?;
     let all_files = outcome.election_args.ballots.with_second_round(files);
     let decide = |loaded| {
-        is_complete(&plan)?;
+        require_complete(&plan)?;
         outcome.decide(&all_files, loaded)
     };
     let decided = to_decide.map(decide).transpose();
@@ -154,7 +157,7 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
     }
     let record = decided.as_ref().map(Documents::record);
     if let Some(next) = record.and_then(|record| {
-        advice::for_questions(&Question::of_results(&record.election, &record.results), &advice::shell_join(raw_args))
+        advice::for_questions(&Question::from_results(&record.election, &record.results), &advice::shell_join(raw_args))
     }) {
         match (output_format, format) {
             (Format::Table, _) => print(&format!("\n{}\n", next.get(words.language())))?,
@@ -436,7 +439,7 @@ fn write_json(
                 }),
                 title: match &loaded.election.contests[..] {
                     // Give a table's districts the same titles whether or not a rule combines them into one contest.
-                    [only] if plan.are_tables() && only.constituencies.len() > 1 => {
+                    [only] if plan.has_new_totals() && only.constituencies.len() > 1 => {
                         constituency.name.get(Language::English).to_owned()
                     }
                     _ => title(contest, constituency, Language::English),

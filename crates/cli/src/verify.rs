@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 
 use saylau_i18n::message::msg;
 use saylau_job::Members;
-use saylau_job::announced;
+use saylau_job::announced_commission;
 use saylau_record::known::{AllowedSigners, Known};
 use saylau_record::left_behind::left_behind;
 use saylau_record::proof::Proof;
@@ -28,7 +28,7 @@ use crate::output::{print, quiet, stderr, stdout};
 use crate::progress::Progress;
 use crate::vote::DecidedVote;
 use saylau_ingest::Options;
-use saylau_job::{GoneOn, recount};
+use saylau_job::{ChangedFiles, recount};
 use saylau_sources::input::InputPath;
 
 const EXAMPLE: &str = "\
@@ -210,7 +210,7 @@ fn load_commission(source: &Path, arguments: &Arguments) -> Result<Known, Failur
     let bytes = read_limited(source)?;
     let text = String::from_utf8_lossy(&bytes);
     if text.lines().any(|line| line.trim_start().trim_start_matches('[').starts_with("commission")) {
-        let announced = announced(&source.to_string_lossy(), &bytes)?;
+        let announced = announced_commission(&source.to_string_lossy(), &bytes)?;
         return announced.map(Known::Announced).ok_or_else(|| msg!("commission-not-defined", path).into());
     }
     let (text, members) = match arguments.members {
@@ -285,7 +285,7 @@ fn read_limited(path: &Path) -> Result<Vec<u8>, Failure> {
 }
 
 /// The verification, the error if the inputs could not be read, and the inputs that changed since certification.
-type Checked = (Verification, Option<Failure>, GoneOn);
+type Checked = (Verification, Option<Failure>, ChangedFiles);
 
 fn check_vote(result: &Path, arguments: &Arguments) -> Result<Checked, Failure> {
     let (decided, failure) = match arguments.inputs.as_deref().map(DecidedVote::from_folder).transpose() {
@@ -298,7 +298,7 @@ fn check_vote(result: &Path, arguments: &Arguments) -> Result<Checked, Failure> 
     if failure.is_some() {
         verification.reject_inputs();
     }
-    Ok((verification, failure, GoneOn::default()))
+    Ok((verification, failure, ChangedFiles::default()))
 }
 
 fn check_election(result: &Path, arguments: &Arguments) -> Result<Checked, Failure> {

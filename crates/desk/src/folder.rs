@@ -10,8 +10,8 @@ use std::path::{Path, PathBuf};
 use jiff::civil::Date;
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_ingest::{load, load_files};
-use saylau_job::keep_before;
 use saylau_job::lapse_warning;
+use saylau_job::snapshot_folder;
 use saylau_record::put_files::put_files;
 use saylau_sources::folder::Folder;
 use saylau_tally::count::{Account, ContestCount};
@@ -166,7 +166,7 @@ fn put_changed(folder: &Path, files: &[(String, String)], night: &ElectionNight)
     let mut changed: Vec<_> = files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect();
     changed.retain(|(name, text)| !fs::read(folder.join(name)).is_ok_and(|there| there == text.as_bytes()));
     if !changed.is_empty() && !night.records().is_empty() {
-        keep_before(folder, &changed).map_err(|error| FolderError::Unsupported(error.message().clone()))?;
+        snapshot_folder(folder, &changed).map_err(|error| FolderError::Unsupported(error.message().clone()))?;
     }
     Ok(changed.iter().try_for_each(|(name, text)| put_files(&[(&folder.join(name), text.as_bytes())]))?)
 }
@@ -340,7 +340,7 @@ fn csv_text(header: Vec<&str>, rows: impl Iterator<Item = Vec<String>>) -> Strin
 #[cfg(test)]
 mod tests {
     use jiff::civil::date;
-    use saylau_job::{Beginning, NewContest, NewOption, NewStation};
+    use saylau_job::{ElectionSetup, NewContest, NewOption, NewStation};
     use saylau_tally::Kind;
 
     use super::*;
@@ -356,7 +356,7 @@ mod tests {
             constituency: constituency.into(),
         };
         let contest = |kind, options| NewContest { kind, title: "Vote".into(), options, seats: None };
-        let beginning = Beginning {
+        let beginning = ElectionSetup {
             title: "Town".into(),
             date: date(2026, 12, 20),
             contests: vec![
@@ -377,7 +377,7 @@ mod tests {
         assert_eq!(lines, ["on_list", "received", "issued", "unused", "in_boxes", "invalid", "B", "Against all"]);
         assert_eq!(definition.sheets().count(), 4);
 
-        let unfit = Beginning { stations: vec![station("001", "3")], ..beginning };
+        let unfit = ElectionSetup { stations: vec![station("001", "3")], ..beginning };
         assert!(load_from_texts(&unfit.files()).unwrap_err().to_string().contains("there is no constituency `3`"));
     }
 }

@@ -1,4 +1,4 @@
-//! Puts a chamber together from the result of an election and those of its repeat elections and by-elections.
+//! Assembles a chamber from the results of an election and of its repeat elections and by-elections.
 
 use std::collections::BTreeMap;
 use std::mem::discriminant;
@@ -13,6 +13,7 @@ use saylau_tally::law::{ContestResult, Edition};
 use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::text::{Id, Language, Text};
 
+use crate::contests::all_options;
 use crate::names::match_key;
 use crate::signed_results::verified_record;
 use crate::{Decided, Error, Input, input};
@@ -28,7 +29,7 @@ pub struct Chamber {
     /// The regions that the elections list.
     #[doc(hidden)]
     pub regions: Vec<Id>,
-    /// The law of the latest election that completes no other.
+    /// The law of the latest election that does not complete another.
     #[doc(hidden)]
     pub edition: &'static Edition,
 }
@@ -40,7 +41,7 @@ pub struct Race {
     pub votes: Vec<(usize, Id)>,
     /// The kind of the latest contest.
     pub kind: ContestKind,
-    /// Its ballot paper.
+    /// The ballot paper of the latest contest.
     pub paper: Constituency,
     /// The outcome of the last round.
     pub determination: Determination,
@@ -82,8 +83,8 @@ impl Deputy {
 }
 
 impl Chamber {
-    /// Verifies `results`, which are result folders in any order, and puts their seats together. A result that
-    /// [completes](crate::Election::completes) another fills that one's seats. Votes are never added up.
+    /// Verifies `results`, which are result folders in any order, and combines their seats. A result that
+    /// [completes](crate::Election::completes) another fills the seats of that result. Votes are never added up.
     ///
     /// # Errors
     ///
@@ -100,8 +101,8 @@ impl Chamber {
             records.push((record, name));
         }
         records.sort_by_key(|(record, _)| record.election.date);
-        let whole = records.iter().rfind(|(record, _)| record.completes.is_none()).or(records.first());
-        let edition = whole.and_then(|(record, _)| record.edition.law());
+        let main = records.iter().rfind(|(record, _)| record.completes.is_none()).or(records.first());
+        let edition = main.and_then(|(record, _)| record.edition.law());
         let mut chamber = Self::empty(edition.ok_or_else(|| msg!("no-results-given"))?);
         for (index, (record, name)) in records.iter().enumerate() {
             let races = chamber.races_of(index, &record.election, &record.results, &record.deputies);
@@ -118,7 +119,7 @@ impl Chamber {
     /// Returns the deputies: those of constituencies in the order of the results, then those of party lists. An open or
     /// vacant seat has none.
     pub fn deputies(&self) -> Vec<Deputy> {
-        let (mut people, mut listed) = (Vec::new(), Vec::new());
+        let (mut elected_directly, mut listed) = (Vec::new(), Vec::new());
         for Race { paper, determination, parties, lists, date, .. } in &self.races {
             let constituency = (paper.id != Id::nation()).then(|| paper.name.clone());
             let deputy = |name, party: Option<&Id>| {
@@ -126,7 +127,7 @@ impl Chamber {
                 Deputy { name, constituency: constituency.clone(), party, date: *date }
             };
             match &determination.outcome {
-                Outcome::Elected { elected } => people.extend(
+                Outcome::Elected { elected } => elected_directly.extend(
                     elected
                         .iter()
                         .map(|id| deputy(paper.option(id).map(|option| option.name.clone()), parties.get(id))),
@@ -142,15 +143,15 @@ impl Chamber {
                 _ => {}
             }
         }
-        people.extend(listed);
-        people
+        elected_directly.extend(listed);
+        elected_directly
     }
 
     fn empty(edition: &'static Edition) -> Self {
         Self { races: Vec::new(), parties: BTreeMap::new(), regions: Vec::new(), edition }
     }
 
-    /// Returns the races of the result with this `index`, and notes the names of its parties.
+    /// Returns the races of the result with this `index`, and records the names of its parties.
     fn races_of(
         &mut self,
         index: usize,
@@ -159,8 +160,7 @@ impl Chamber {
         lists: &[ListDeputies],
     ) -> Vec<Race> {
         let with_lists = election.contests.iter().filter(|contest| contest.may_have_lists());
-        let options: Vec<&BallotOption> =
-            with_lists.flat_map(|contest| &contest.constituencies).flat_map(|paper| &paper.options).collect();
+        let options: Vec<&BallotOption> = with_lists.flat_map(all_options).collect();
         self.parties.extend(options.iter().map(|list| (list.id.clone(), list.name.clone())));
         let mut ids = BTreeMap::new();
         for party in &election.parties {
@@ -176,14 +176,15 @@ impl Chamber {
                     let party = option.party.as_ref()?;
                     Some((option.id.clone(), ids.get(party).unwrap_or(party).clone()))
                 };
-                let is_own = |list: &&ListDeputies| (&list.contest, &list.constituency) == (&contest.id, &paper.id);
+                let is_for_paper =
+                    |list: &&ListDeputies| (&list.contest, &list.constituency) == (&contest.id, &paper.id);
                 races.push(Race {
                     votes: vec![(index, contest.id.clone())],
                     kind: contest.kind.clone(),
                     paper: paper.clone(),
                     determination: determination.clone(),
                     parties: paper.options.iter().filter_map(party).collect(),
-                    lists: lists.iter().filter(is_own).cloned().collect(),
+                    lists: lists.iter().filter(is_for_paper).cloned().collect(),
                     date: election.date,
                 });
             }
@@ -191,7 +192,7 @@ impl Chamber {
         races
     }
 
-    /// Returns the id of the party called `name`. Each election has its own ids, so `id` may be that of another party.
+    /// Returns the ID of the party called `name`. Each election has its own IDs, so `id` may be that of another party.
     fn party_id(&mut self, id: &Id, name: &Text) -> Id {
         let key = |name: &Text| match_key(name.get(Language::English));
         if let Some((known, _)) = self.parties.iter().find(|(_, known)| key(known) == key(name)) {
@@ -203,7 +204,8 @@ impl Chamber {
         id
     }
 
-    /// Adds the races of an election that completes no other. Only the Senate has several for one constituency.
+    /// Adds the races of an election that does not complete another. Only the Senate may have several races in one
+    /// constituency.
     fn add(&mut self, races: Vec<Race>, name: &str, records: &[(Record, String)]) -> Result<(), Error> {
         for race in &races {
             let is_same_seat = |other: &&Race| {
@@ -212,14 +214,14 @@ impl Chamber {
                     && (race.kind != ContestKind::Senate || other.date == race.date)
             };
             if let Some(other) = self.races.iter().find(is_same_seat) {
-                return Err(same_seat(name, other, records));
+                return Err(same_seat_error(name, other, records));
             }
         }
         self.races.extend(races);
         Ok(())
     }
 
-    /// Puts the races of a repeat election or a by-election in the place of those that it completes.
+    /// Replaces the races that a repeat election or a by-election completes with its own.
     fn complete(
         &mut self,
         races: Vec<Race>,
@@ -240,14 +242,17 @@ impl Chamber {
         for mut race in races {
             let Some(contest) = record.election.contest(&race.votes[0].1) else { continue };
             let seat = earlier[index].0.seat_for(contest, &race.paper, completed.by_election);
-            let vote =
-                (index, seat.map_err(|why| msg!("completion-invalid", name, earlier = earlier[index].1, why))?.clone());
+            let vote = (
+                index,
+                seat.map_err(|reason| msg!("completion-invalid", name, earlier = earlier[index].1, why = reason))?
+                    .clone(),
+            );
             let mut known = self.races.iter_mut();
             let Some(old) = known.find(|old| old.paper.id == race.paper.id && old.votes.contains(&vote)) else {
                 continue;
             };
             if old.date == race.date || !(completed.by_election || leaves_open(&old.determination.outcome)) {
-                return Err(same_seat(name, old, earlier));
+                return Err(same_seat_error(name, old, earlier));
             }
             race.votes.splice(..0, old.votes.drain(..));
             *old = race;
@@ -257,7 +262,7 @@ impl Chamber {
 
     /// Returns the chamber of one counted election.
     #[doc(hidden)]
-    pub fn of_decided(decided: &Decided) -> Self {
+    pub fn from_decided(decided: &Decided) -> Self {
         let (election, results, edition) = (decided.election(), decided.results(), decided.edition());
         let lists = ListDeputies::all(election, edition.in_force_from(), results, &decided.loaded.lists);
         let mut chamber = Self::empty(edition);
@@ -267,7 +272,7 @@ impl Chamber {
     }
 }
 
-fn same_seat(name: &str, other: &Race, records: &[(Record, String)]) -> Error {
+fn same_seat_error(name: &str, other: &Race, records: &[(Record, String)]) -> Error {
     let other = other.votes.last().map_or("", |(index, _)| &records[*index].1);
     msg!("seat-filled-twice", other, name).into()
 }

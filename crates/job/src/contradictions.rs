@@ -12,7 +12,7 @@ use saylau_tally::Threshold;
 use crate::request::Controls;
 use crate::settings::split_list_threshold;
 
-/// What the repeatable options of an election have stated so far, each with the option as it was typed.
+/// The claims made so far by an election's repeatable options, each with the option as it was typed.
 #[derive(Clone, Default)]
 pub(crate) struct Claims(Vec<(Claim, String)>);
 
@@ -74,8 +74,8 @@ impl Claims {
         Ok(())
     }
 
-    /// Forgets the options that this one contradicts, so that it can replace them.
-    pub(crate) fn make_way_for(&mut self, option: &str, value: &str) {
+    /// Removes the claims that this option contradicts, so that it can replace them.
+    pub(crate) fn remove_conflicts(&mut self, option: &str, value: &str) {
         for claim in Claim::parse(option, value).unwrap_or_default() {
             self.0.retain(|(earlier, _)| !claim.contradicts(earlier));
         }
@@ -119,8 +119,8 @@ impl Claim {
 
     fn parse_figure(text: &str) -> Option<Self> {
         let mut controls = Controls::default();
-        controls.state(text)?;
-        controls.of_election.pop_first().map(|(figure, number)| Self::Figure(figure, number))
+        controls.add_figures(text)?;
+        controls.overall.pop_first().map(|(figure, number)| Self::Figure(figure, number))
     }
 
     fn contradicts(&self, earlier: &Self) -> bool {
@@ -133,7 +133,8 @@ impl Claim {
                 x != y && (a == b || (both_rename && a.to_lowercase() == b.to_lowercase()))
             }
             (Self::Rows(a, x), Self::Rows(b, y)) => a == b && x != y,
-            // An option may take some columns out of an earlier one, as in `option=2-9` and `invalid=5`, but not all.
+            // An option may override some columns of an earlier one, as in `option=2-9` and `invalid=5`, but not all of
+            // them.
             (Self::Columns(a, x), Self::Columns(b, y)) => {
                 !can_share_column(*x, *y) && b.iter().all(|earlier| a.iter().any(|columns| columns.contains(earlier)))
             }

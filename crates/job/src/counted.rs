@@ -4,20 +4,19 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use saylau_i18n::message::msg;
-use saylau_ingest::Digests;
-use saylau_ingest::Loaded;
+use saylau_ingest::{Digests, Loaded};
 use saylau_record::certification::Certification;
 use saylau_sources::input::InputPath;
 
 use crate::drafted_folder::{DraftedFolder, Stamps, default_result_path, election_folder_path};
 use crate::election_folder::TOML;
 use crate::history::{History, is_amendable};
-use crate::importing::check_stored;
-use crate::paths::{aggregate_folder_name, result_beside, without_endings};
-use crate::planned::ResolvedElection;
+use crate::import::check_stored;
+use crate::paths::{aggregate_folder_name, is_election_folder, sibling_result_path, strip_extensions};
 use crate::request::Purpose;
+use crate::resolve::ResolvedElection;
 use crate::succession::Succession;
-use crate::{Decided, Election, Error, Planned, Reading, guards, succession};
+use crate::{Decided, Election, Error, Plan, Reading, succession, validate};
 
 /// An election that has been counted and decided, but not yet certified.
 pub struct Counted {
@@ -36,10 +35,10 @@ pub(crate) enum Origin {
     /// An existing election folder, used unchanged.
     Stored(InputPath),
     /// An existing election folder on disk, with additions. The stamps were taken before the count.
-    Amended(PathBuf, Planned, Stamps),
+    Amended(PathBuf, Plan, Stamps),
     /// An election that has no folder on disk yet. The path is that of the first input, which the result is named
     /// after.
-    Drafted(PathBuf, Planned, Stamps),
+    Drafted(PathBuf, Plan, Stamps),
 }
 
 impl Election {
@@ -60,14 +59,20 @@ impl Election {
         Ok(counted)
     }
 
-    pub(crate) fn read_inputs(&self) -> Result<Reading, Error> {
+    /// Reads the input files and returns how they were interpreted, without certifying a result.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if an option is invalid, or if an input cannot be read or is ambiguous. For a
+    /// [stored](Self::stored) election, also returns an error if the law cannot be applied to the count.
+    pub fn read(&self) -> Result<Reading, Error> {
         let resolved = self.resolve()?;
         if resolved.election_folder()?.is_some() {
             return self.count().map(|counted| counted.reading);
         }
-        let can_decide = guards::has_rule_and_day(&self.settings.choices).is_ok();
-        let mut plan = resolved.plan(if can_decide { Purpose::Outcome } else { Purpose::Sums }, Digests::Unseen)?.plan;
-        let reading = Reading::of(&plan);
+        let can_decide = validate::require_rule_and_date(&self.settings.choices).is_ok();
+        let mut plan = resolved.plan(if can_decide { Purpose::Outcome } else { Purpose::Sums }, Digests::Unseen)?;
+        let reading = Reading::from_plan(&plan);
         plan.take_count().map_err(|error| Error::from(error).for_unsaved_draft())?;
         Ok(reading)
     }
@@ -77,8 +82,8 @@ impl ResolvedElection<'_> {
     /// Returns the election folder, or `None` if the inputs are plain files. A single path that is not a file is
     /// assumed to be an election folder if no options are set.
     pub(crate) fn election_folder(&self) -> Result<Option<&InputPath>, Error> {
-        match (self.files.iter().find(|path| path.join(TOML).exists()), &self.files[..]) {
-            (Some(folder), _) if !guards::can_amend_folder(self) => {
+        match (self.files.iter().find(|path| is_election_folder(path)), &self.files[..]) {
+            (Some(folder), _) if !validate::can_amend_folder(self) => {
                 let folder = folder.display();
                 Err(msg!("folder-with-options", folder).into())
             }
@@ -88,8 +93,8 @@ impl ResolvedElection<'_> {
     }
 
     fn decide_stored(&self, folder: &InputPath) -> Result<(Decided, Reading, Origin), Error> {
-        let decided = Decided::of_folder(folder, self.edition, &self.options())?;
-        self.reject_unread_votes(folder, &decided.loaded)?;
+        let decided = Decided::from_folder(folder, self.edition, &self.options())?;
+        self.reject_uncounted_votes(folder, &decided.loaded)?;
         // The user may have added rows to the folder's corrections table.
         if !self.settings.is_provisional
             && succession::find_for_folder(folder, &decided.loaded, false, false)?.is_some()
@@ -101,28 +106,27 @@ impl ResolvedElection<'_> {
         Ok((decided, reading, Origin::Stored(folder.clone())))
     }
 
-    /// Takes the count out of `planned`. If `find_succession` finds earlier results, first updates the plan to refer to
+    /// Takes the count out of `plan`. If `find_succession` finds earlier results, first updates the plan to refer to
     /// them.
     fn take_count(
         &self,
-        planned: &mut Planned,
+        plan: &mut Plan,
         find_succession: impl FnOnce(&Loaded) -> Result<Option<Succession>, Error>,
     ) -> Result<Loaded, Error> {
-        let loaded = planned.plan.take_count()?;
-        find_succession(&loaded)?.map_or(Ok(loaded), |succession| self.apply_succession(planned, &succession))
+        let loaded = plan.take_count()?;
+        find_succession(&loaded)?.map_or(Ok(loaded), |succession| self.apply_succession(plan, &succession))
     }
 
     fn decide_amended(&self, folder: &InputPath) -> Result<(Decided, Reading, Origin), Error> {
         let stamps = Stamps::from_inputs(self);
-        let mut planned = self.plan_amendment(folder)?;
-        guards::has_every_day(&planned.plan)?;
-        let reading = Reading::of(&planned.plan);
-        let adds_votes = planned.plan.adds_votes;
-        let loaded =
-            self.take_count(&mut planned, |loaded| succession::find_for_folder(folder, loaded, true, adds_votes));
+        let mut plan = self.plan_amendment(folder)?;
+        validate::require_second_date(&plan)?;
+        let reading = Reading::from_plan(&plan);
+        let adds_votes = plan.adds_votes;
+        let loaded = self.take_count(&mut plan, |loaded| succession::find_for_folder(folder, loaded, true, adds_votes));
         let origin = if folder.is_on_disk() { Origin::Amended } else { Origin::Drafted };
-        match loaded.and_then(|loaded| Decided::of_loaded(folder, loaded, self.edition)) {
-            Ok(decided) => Ok((decided, reading, origin(folder.to_path_buf(), planned, stamps))),
+        match loaded.and_then(|loaded| Decided::from_loaded(folder, loaded, self.edition)) {
+            Ok(decided) => Ok((decided, reading, origin(folder.to_path_buf(), plan, stamps))),
             Err(error) => Err(error.with_reading(reading)),
         }
     }
@@ -133,18 +137,18 @@ impl ResolvedElection<'_> {
             return Err(msg!("election-not-described").into());
         }
         if !has_results {
-            guards::has_rule_and_day(&self.settings.choices)?;
+            validate::require_rule_and_date(&self.settings.choices)?;
         }
         let stamps = Stamps::from_inputs(self);
-        let mut planned = self.plan(Purpose::Result, Digests::Wanted)?;
-        guards::has_every_day(&planned.plan)?;
-        guards::require_voters_for_quorum(self, &planned.plan)?;
-        guards::is_complete(&planned.plan)?;
-        let reading = Reading::of(&planned.plan);
-        let loaded = self.take_count(&mut planned, |loaded| Ok(succession::find_for_files(&self.files[0], loaded)));
+        let mut plan = self.plan(Purpose::Result, Digests::Wanted)?;
+        validate::require_second_date(&plan)?;
+        validate::require_voters_for_quorum(self, &plan)?;
+        validate::require_complete(&plan)?;
+        let reading = Reading::from_plan(&plan);
+        let loaded = self.take_count(&mut plan, |loaded| Ok(succession::find_for_files(&self.files[0], loaded)));
         // The election folder does not exist yet, so errors must not refer to it.
-        match loaded.and_then(|loaded| Decided::of_loaded(Path::new(""), loaded, self.edition)) {
-            Ok(decided) => Ok((decided, reading, Origin::Drafted(self.files[0].to_path_buf(), planned, stamps))),
+        match loaded.and_then(|loaded| Decided::from_loaded(Path::new(""), loaded, self.edition)) {
+            Ok(decided) => Ok((decided, reading, Origin::Drafted(self.files[0].to_path_buf(), plan, stamps))),
             Err(error) => Err(error.for_unsaved_draft().with_reading(reading)),
         }
     }
@@ -171,8 +175,8 @@ impl Counted {
     }
 
     /// Returns the plan if the election has no folder on disk yet.
-    pub fn drafted(&self) -> Option<&Planned> {
-        if let Origin::Drafted(_, planned, _) = &self.origin { Some(planned) } else { None }
+    pub fn drafted(&self) -> Option<&Plan> {
+        if let Origin::Drafted(_, plan, _) = &self.origin { Some(plan) } else { None }
     }
 
     /// Returns the path of the election folder. For a drafted election, this is where it will be created, next to
@@ -196,10 +200,10 @@ impl Counted {
     /// Returns an error if no name can be derived for it.
     pub fn default_out(&self) -> Result<PathBuf, Error> {
         Ok(match &self.origin {
-            Origin::Drafted(first, planned, _) if planned.plan.has_lower_commissions() => {
+            Origin::Drafted(first, plan, _) if plan.has_lower_commissions() => {
                 first.with_file_name(aggregate_folder_name(self.decided.election()))
             }
-            Origin::Drafted(first, ..) => result_beside(&without_endings(first)),
+            Origin::Drafted(first, ..) => sibling_result_path(&strip_extensions(first)),
             _ => default_result_path(&self.folder(Path::new(""))?),
         })
     }
@@ -211,9 +215,9 @@ impl Counted {
     ///
     /// Returns an error if the folder cannot be written, if it would overwrite other files or manual edits, or if an
     /// input changed during the count.
-    pub fn keep_undecided(&self, out: &Path) -> Result<PathBuf, Error> {
+    pub fn save_undecided(&self, out: &Path) -> Result<PathBuf, Error> {
         match &self.origin {
-            Origin::Drafted(_, planned, stamps) => DraftedFolder::new(planned, self, stamps, out)?.commit_undecided(),
+            Origin::Drafted(_, plan, stamps) => DraftedFolder::new(plan, self, stamps, out)?.commit_undecided(),
             _ => self.folder(out),
         }
     }
@@ -222,8 +226,8 @@ impl Counted {
     pub(crate) fn stored_folder(&self) -> Option<InputPath> {
         match &self.origin {
             Origin::Stored(folder) => Some(folder.clone()),
-            Origin::Amended(path, planned, _) | Origin::Drafted(path, planned, _) => {
-                Some(planned.store.at(path)).filter(|path| path.join(TOML).is_file())
+            Origin::Amended(path, plan, _) | Origin::Drafted(path, plan, _) => {
+                Some(plan.store.at(path)).filter(|path| path.join(TOML).is_file())
             }
         }
     }
@@ -238,11 +242,11 @@ impl Counted {
         let loaded = &self.decided.loaded;
         match &self.origin {
             Origin::Stored(folder) => history.add_counted(loaded, |name| Some(folder.join(name))),
-            Origin::Amended(_, planned, _) | Origin::Drafted(_, planned, _) => {
+            Origin::Amended(_, plan, _) | Origin::Drafted(_, plan, _) => {
                 if let Some(folder) = self.stored_folder() {
                     history.snapshot(&folder, self.amendable_files())?;
                 }
-                let files = planned.files();
+                let files = plan.files_with_manifest();
                 history
                     .add_counted(loaded, |name| Some(files.iter().find(|(_, file_name)| file_name == name)?.0.clone()));
             }
@@ -269,8 +273,8 @@ impl Election {
         self.count_resolved(&self.resolve()?)
     }
 
-    /// Like [`count`](Self::count), for a result that will be written to `out`, or next to the first input if `out` is
-    /// `None`. Large files are copied for the election folder while they are being counted.
+    /// Works like [`count`](Self::count), for a result that will be written to `out`, or next to the first input if
+    /// `out` is `None`. Large files are copied for the election folder while they are being counted.
     ///
     /// # Errors
     ///

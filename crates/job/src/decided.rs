@@ -46,20 +46,24 @@ impl Decided {
     ///
     /// # Errors
     ///
-    /// Returns an error if the folder cannot be loaded, or if [`of_loaded`](Self::of_loaded) fails.
-    pub fn of_folder(folder: &InputPath, edition: Option<&'static Edition>, options: &Options) -> Result<Self, Error> {
+    /// Returns an error if the folder cannot be loaded, or if [`from_loaded`](Self::from_loaded) fails.
+    pub fn from_folder(
+        folder: &InputPath,
+        edition: Option<&'static Edition>,
+        options: &Options,
+    ) -> Result<Self, Error> {
         let loaded = load_folder(folder, options).map_err(|error| error.in_folder(folder))?;
-        Self::of_loaded(folder, loaded, edition)
+        Self::from_loaded(folder, loaded, edition)
     }
 
-    /// Like [`of_folder`](Self::of_folder), for an election that is already loaded. `folder` is only used to report
-    /// errors.
+    /// Works like [`from_folder`](Self::from_folder), for an election that is already loaded. `folder` is only used to
+    /// report errors.
     ///
     /// # Errors
     ///
     /// Returns an error if no edition of the law applies, the previous result is invalid, a sum overflows, or the law
     /// cannot be applied to the count.
-    pub fn of_loaded(folder: &Path, loaded: Loaded, edition: Option<&'static Edition>) -> Result<Self, Error> {
+    pub fn from_loaded(folder: &Path, loaded: Loaded, edition: Option<&'static Edition>) -> Result<Self, Error> {
         let edition = edition.or(loaded.edition()).ok_or_else(|| no_edition_error(&loaded.election))?;
         let previous = loaded.previous.as_ref().map(|(path, bytes)| {
             let invalid =
@@ -123,7 +127,7 @@ fn no_edition_error(election: &Election) -> Error {
 /// # Errors
 ///
 /// Returns an error listing the known editions if `name` matches none of them.
-pub fn edition_named(name: &str) -> Result<&'static Edition, Message> {
+pub fn find_edition(name: &str) -> Result<&'static Edition, Message> {
     Edition::named(name).ok_or_else(|| {
         let known: Vec<&str> = Edition::all().iter().map(Edition::name).collect();
         msg!("unknown-law-edition", name, editions = known.join(", "))

@@ -8,7 +8,6 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
-use crate::planned::{Planned, ResolvedElection};
 use saylau_i18n::message::msg;
 use saylau_ingest::Loaded;
 use saylau_manifest::ElectionFile;
@@ -24,9 +23,10 @@ use saylau_tally::election::Election;
 
 use crate::election_folder::{Copies, NewParents, TOML, link_or_copy, populate_dir};
 use crate::history::{Digests, HISTORY, History};
-use crate::paths::{cannot, nameless, result_beside};
+use crate::paths::{io_error, missing_output_error, sibling_result_path};
+use crate::resolve::ResolvedElection;
 use crate::succession::results_near;
-use crate::{Counted, Error, folder_update};
+use crate::{Counted, Error, Plan, folder_update};
 
 /// The name of the manifest. The file contains the result's name as a comment, followed by the digests in `sha256sum`
 /// format.
@@ -38,8 +38,9 @@ pub(crate) struct Stamps(BTreeMap<PathBuf, (u64, Option<SystemTime>)>);
 
 impl Stamps {
     /// Records the stamps of all the election's input files on disk.
-    pub(crate) fn from_inputs(ResolvedElection { files, hints, decisions, .. }: &ResolvedElection) -> Self {
-        let all = files.iter().chain(&hints.second_round).chain(&decisions.corrections).cloned().chain(hints.tables());
+    pub(crate) fn from_inputs(ResolvedElection { files, details, decisions, .. }: &ResolvedElection) -> Self {
+        let all =
+            files.iter().chain(&details.second_round).chain(&decisions.corrections).cloned().chain(details.tables());
         Self::from_paths(&all.filter(InputPath::is_on_disk).map(|path| path.to_path_buf()).collect::<Vec<_>>())
     }
 
@@ -60,7 +61,7 @@ fn stamp(file: &Path) -> Option<(u64, Option<SystemTime>)> {
     file.metadata().ok().map(|metadata| (metadata.len(), metadata.modified().ok()))
 }
 
-/// Recursively lists the files in `folder`. An unreadable directory is listed as if it were a file.
+/// Lists the files in `folder` recursively. An unreadable directory is listed as if it were a file.
 fn list_files(folder: &Path) -> Vec<PathBuf> {
     let Ok(entries) = fs::read_dir(folder) else { return vec![folder.to_owned()] };
     let expand = |entry: fs::DirEntry| {
@@ -103,8 +104,8 @@ pub(crate) struct DraftedFolder {
 impl DraftedFolder {
     /// Stages the election folder for the result in `out`. Returns an error if an input no longer matches `stamps`,
     /// which were taken before the count.
-    pub(crate) fn new(planned: &Planned, counted: &Counted, stamps: &Stamps, out: &Path) -> Result<Self, Error> {
-        let (dir, inputs, toml) = (election_folder_path(out)?, planned.inputs(), &planned.plan.toml);
+    pub(crate) fn new(plan: &Plan, counted: &Counted, stamps: &Stamps, out: &Path) -> Result<Self, Error> {
+        let (dir, inputs, toml) = (election_folder_path(out)?, plan.files.clone(), &plan.toml);
         let digests = draft_digests(&inputs, toml, &counted.decided.loaded)?;
         let on_disk = inputs.iter().filter(|(from, _)| from.is_on_disk());
         let originals: Vec<PathBuf> = on_disk.map(|(from, _)| from.to_path_buf()).collect();
@@ -126,7 +127,7 @@ impl DraftedFolder {
         };
         if matches!(folder.existing, Destination::Identical) {
             // Delete the copies made during the count, because the result may need the disk space.
-            drop(planned.store.take_copies());
+            drop(plan.store.take_copies());
             return Ok(folder);
         }
         let staged = folder.staging.insert(Staging::of(&folder.dir)?).join("folder");
@@ -140,7 +141,7 @@ impl DraftedFolder {
         folder.history = counted.extend_history(folder.history)?;
         populate_dir(
             &staged,
-            &Copies::with_early_copies(planned, [inputs, folder.history.files()].concat()),
+            &Copies::with_early_copies(plan, [inputs, folder.history.files()].concat()),
             &[(TOML, toml), (MANIFEST, &format!("# {result_name}\n{}", format_digests(&folder.digests)))],
         )?;
         folder.carry_over_previous(&staged)?;
@@ -158,11 +159,11 @@ impl DraftedFolder {
         for (name, digest) in previous.iter().filter(|(name, digest)| self.digests.get(*name) != Some(digest)) {
             let (from, to) = (self.dir.join(name), staged.join(HISTORY).join(digest));
             if !to.exists() {
-                link_or_copy(&from, &to).map_err(|error| cannot(&msg!("verb-copy"), &from, &error))?;
+                link_or_copy(&from, &to).map_err(|error| io_error(&msg!("verb-copy"), &from, &error))?;
                 self.carried_over.push(digest.clone());
             }
         }
-        staging::sync_folder(&staged.join(HISTORY)).map_err(|error| cannot(&msg!("verb-write"), staged, &error))
+        staging::sync_folder(&staged.join(HISTORY)).map_err(|error| io_error(&msg!("verb-write"), staged, &error))
     }
 
     /// Deletes the carried-over files that no nearby result needs any longer.
@@ -232,11 +233,11 @@ impl DraftedFolder {
         if matches!(&self.existing, Destination::Unedited(digests, _) if has_matching_sources(&self.out, digests)) {
             // The history stays in the folder that belongs to the existing result.
             if let Some(history) = self.staging.as_ref().map(|staging| staging.join("folder").join(HISTORY)) {
-                fs::remove_dir_all(&history).map_err(|error| cannot(&msg!("verb-write"), &history, &error))?;
+                fs::remove_dir_all(&history).map_err(|error| io_error(&msg!("verb-write"), &history, &error))?;
             }
             self.dir.set_file_name(format!("{}-undecided", base_name(&self.out)?));
             self.existing = inspect_destination(&self.dir, &self.election, &self.digests, &self.originals, &self.out)?;
-            if matches!(&self.existing, Destination::Unedited(digests, _) if has_matching_sources(&result_beside(&self.dir), digests))
+            if matches!(&self.existing, Destination::Unedited(digests, _) if has_matching_sources(&sibling_result_path(&self.dir), digests))
             {
                 return Err(edited_folder_error(&self.dir, &self.out));
             }
@@ -247,14 +248,14 @@ impl DraftedFolder {
 }
 
 /// Returns the default result path for an election folder. A `NAME-election` folder that was drafted for `NAME-result`
-/// maps back to that path; for any other folder, see [`result_beside`].
+/// maps back to that path; for any other folder, see [`sibling_result_path`].
 pub(crate) fn default_result_path(folder: &Path) -> PathBuf {
     let manifest = fs::read_to_string(folder.join(MANIFEST)).unwrap_or_default();
     let drafted_for = manifest.lines().next().and_then(|line| line.strip_prefix("# ")?.strip_suffix("-result"));
     let name = folder.file_name().and_then(|name| name.to_str()?.strip_suffix("-election"));
     match name.filter(|_| name == drafted_for) {
         Some(name) => folder.with_file_name(format!("{name}-result")),
-        None => result_beside(folder),
+        None => sibling_result_path(folder),
     }
 }
 
@@ -270,7 +271,7 @@ pub(crate) fn election_folder_path(out: &Path) -> Result<PathBuf, Error> {
 
 /// Returns the base name shared by a result and its election folder.
 fn base_name(out: &Path) -> Result<String, Error> {
-    let name = out.file_name().ok_or_else(nameless)?.to_string_lossy();
+    let name = out.file_name().ok_or_else(missing_output_error)?.to_string_lossy();
     Ok(name.strip_suffix("-result").unwrap_or(&name).to_owned())
 }
 
@@ -280,7 +281,7 @@ fn draft_digests(inputs: &[(InputPath, String)], toml: &str, loaded: &Loaded) ->
     let counted: BTreeMap<_, _> = sources.map(|source| (&source.path, &source.sha256)).collect();
     let files = inputs.iter().map(|(from, name)| {
         let digest = counted.get(name).map_or_else(|| from.sha256(), |digest| Ok((*digest).clone()));
-        Ok((name.clone(), digest.map_err(|error| cannot(&msg!("verb-read"), from, &error))?))
+        Ok((name.clone(), digest.map_err(|error| io_error(&msg!("verb-read"), from, &error))?))
     });
     files.chain([Ok((TOML.to_owned(), digest::sha256(toml.as_bytes())))]).collect()
 }
@@ -311,7 +312,7 @@ fn inspect_destination(
 ) -> Result<Destination, Error> {
     let Ok(metadata) = dir.symlink_metadata() else { return Ok(Destination::Absent) };
     if !dir.join("election.toml").is_file() {
-        return Err(crate::paths::exists(dir));
+        return Err(crate::paths::already_exists_error(dir));
     }
     let stamps = Stamps::from_paths([dir]);
     let Some(found) = folder_digests(dir) else { return Err(edited_folder_error(dir, out)) };
@@ -322,7 +323,7 @@ fn inspect_destination(
     if !metadata.is_dir() || manifest.split_once('\n').is_none_or(|(_, written)| written != format_digests(&found)) {
         return Err(edited_folder_error(dir, out));
     }
-    let root = fs::canonicalize(dir).map_err(|error| cannot(&msg!("verb-read"), dir, &error))?;
+    let root = fs::canonicalize(dir).map_err(|error| io_error(&msg!("verb-read"), dir, &error))?;
     if let Some(file) = originals.iter().find(|file| fs::canonicalize(file).is_ok_and(|file| file.starts_with(&root))) {
         let (file, dir) = (file.display(), dir.display());
         return Err(msg!("input-inside-output", file, dir).into());
@@ -338,7 +339,7 @@ fn reject_other_election(dir: &Path, found: &Digests, election: &Election, expec
     if found.iter().all(|(name, digest)| name == TOML || kept.contains(digest)) {
         return Ok(());
     }
-    let toml = fs::read(dir.join(TOML)).map_err(|error| cannot(&msg!("verb-read"), &dir.join(TOML), &error))?;
+    let toml = fs::read(dir.join(TOML)).map_err(|error| io_error(&msg!("verb-read"), &dir.join(TOML), &error))?;
     let other = ElectionFile::new(&toml)?.settings()?.election;
     if is_same_election((&other, found.keys().map(String::as_str)), (election, expected.keys().map(String::as_str))) {
         return Ok(());

@@ -10,7 +10,7 @@ use saylau_sources::input::InputPath;
 use crate::Error;
 use crate::election_folder::TOML;
 use crate::history::History;
-use crate::paths::cannot;
+use crate::paths::io_error;
 
 /// The input files of a result, reconstructed from an election folder that has been amended since.
 pub(crate) struct EarlierState {
@@ -52,13 +52,13 @@ impl EarlierState {
             .iter()
             .find(|(_, name)| name == TOML)
             .map_or_else(|| folder.join(TOML), |(path, _)| path.clone());
-        let text = toml.read_to_string().map_err(|error| cannot(&msg!("verb-read"), &toml, &error))?;
+        let text = toml.read_to_string().map_err(|error| io_error(&msg!("verb-read"), &toml, &error))?;
         Ok(saylau_ingest::Digests::Wanted.load(&text, &self.files, options).map_err(|error| error.in_folder(folder))?)
     }
 }
 
-/// If `name` is the record of a lower commission's result, returns the other files of that result that are read but may
-/// not be listed as sources.
+/// Returns the other files of a lower commission's result if `name` is its record. They are read, but may not be listed
+/// as sources.
 fn companion_files(name: &str, folder: &Folder) -> Vec<(InputPath, String)> {
     let Some(result) = name.strip_suffix("/record.json") else { return Vec::new() };
     let names =

@@ -1,6 +1,5 @@
 //! The [`Election`] builder.
 
-use crate::input::InputKind;
 use std::fmt;
 use std::sync::Arc;
 
@@ -12,9 +11,10 @@ use saylau_tally::Kind;
 use saylau_tally::annulment::Area;
 
 use crate::contradictions::Claims;
+use crate::input::InputKind;
 use crate::request::Voters;
 use crate::settings::Settings;
-use crate::{Answer, ElectionResult, Error, Input, Reading};
+use crate::{Answer, ElectionResult, Error, Input};
 
 /// A builder that describes an election: what is elected, when, and from which files.
 ///
@@ -60,14 +60,14 @@ impl Election {
 
     /// Sets the date of the runoff.
     pub fn second_date(mut self, date: Date) -> Self {
-        self.settings.hints.second_date = Some(date);
+        self.settings.details.second_date = Some(date);
         self
     }
 
     /// Sets the number of eligible voters, replacing any [`voter_table`](Self::voter_table).
     pub fn voters(mut self, number: u64) -> Self {
         self.inputs.retain(|(kind, _)| *kind != InputKind::Voters);
-        self.settings.hints.voters = Some(Voters::Number(number));
+        self.settings.details.voters = Some(Voters::Number(number));
         self
     }
 
@@ -180,7 +180,7 @@ impl Election {
                 "rule" => self.settings.choices.kind = Kind::Custom,
                 _ => {}
             }
-            self.claims.make_way_for(name, value);
+            self.claims.remove_conflicts(name, value);
             self = self.option(name, value);
         }
         self
@@ -191,16 +191,6 @@ impl Election {
     pub fn progress(mut self, progress: impl Fn(u64) + Send + Sync + 'static) -> Self {
         self.progress = Some(Arc::new(progress));
         self
-    }
-
-    /// Reads the input files and returns how they were interpreted, without certifying a result.
-    ///
-    /// # Errors
-    ///
-    /// Returns an error if an option is invalid, or if an input cannot be read or is ambiguous. For a
-    /// [stored](Self::stored) election, also returns an error if the law cannot be applied to the count.
-    pub fn read(&self) -> Result<Reading, Error> {
-        self.read_inputs()
     }
 
     /// Counts the votes, applies the law and returns the result. Does not write any files.

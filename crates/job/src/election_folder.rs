@@ -14,10 +14,10 @@ use saylau_sources::input::InputPath;
 use tempfile::TempPath;
 
 use crate::history::HISTORY;
-use crate::paths::{cannot, exists};
-use crate::{Error, Planned};
+use crate::paths::{already_exists_error, io_error, relative_name};
+use crate::{Error, Plan};
 
-pub(crate) const TOML: &str = "election.toml";
+pub(crate) const TOML: &str = saylau_manifest::FILE;
 
 /// The permission bits of a file's owner.
 const OWNER: u32 = 0o700;
@@ -35,11 +35,10 @@ pub(crate) struct Copies {
 
 impl Copies {
     /// Creates a list of copies. Files generated in memory get only the permissions shared by all the on-disk inputs of
-    /// `planned`.
-    pub(crate) fn new(files: Vec<(InputPath, String)>, planned: Option<&Planned>) -> Self {
-        let is_private = planned.is_some_and(|planned| planned.plan.names_voters);
-        let inputs = planned.map_or_default(Planned::inputs);
-        let originals = inputs.iter().filter(|(path, _)| path.is_on_disk());
+    /// `plan`.
+    pub(crate) fn new(files: Vec<(InputPath, String)>, plan: Option<&Plan>) -> Self {
+        let is_private = plan.is_some_and(|plan| plan.names_voters);
+        let originals = plan.into_iter().flat_map(|plan| &plan.files).filter(|(path, _)| path.is_on_disk());
         let modes = originals.filter_map(|(path, _)| fs::metadata(&**path).ok()).map(|original| mode(&original));
         let mode = modes.fold(0o666, |shared, file_mode| shared & file_mode);
         Self { files, mode, is_private, early: BTreeMap::new() }
@@ -54,8 +53,8 @@ impl Copies {
         self.files.iter().map(|(_, name)| name.as_str())
     }
 
-    pub(crate) fn with_early_copies(planned: &Planned, files: Vec<(InputPath, String)>) -> Self {
-        Self { early: planned.store.take_copies(), ..Self::new(files, Some(planned)) }
+    pub(crate) fn with_early_copies(plan: &Plan, files: Vec<(InputPath, String)>) -> Self {
+        Self { early: plan.store.take_copies(), ..Self::new(files, Some(plan)) }
     }
 }
 
@@ -64,33 +63,33 @@ impl Copies {
 /// # Errors
 ///
 /// Returns an error if a file already exists or cannot be written.
-pub fn put(out: &Path, texts: &[(&str, &str)]) -> Result<Vec<PathBuf>, Error> {
+pub fn write_texts(out: &Path, texts: &[(&str, &str)]) -> Result<Vec<PathBuf>, Error> {
     write_folder(out, &Copies::new(Vec::new(), None), texts)
 }
 
-/// Writes the election folder for `planned` to `out`. Returns the paths of the files written, starting with
+/// Writes the election folder for `plan` to `out`. Returns the paths of the files written, starting with
 /// `election.toml`.
 ///
 /// # Errors
 ///
 /// Returns an error if an input cannot be read, or if a file cannot be written or would be overwritten.
-pub fn write(planned: &mut Planned, out: &Path) -> Result<Vec<PathBuf>, Error> {
-    let files = files_to_copy(out, planned)?;
-    write_folder(out, &Copies::with_early_copies(planned, files), &[(TOML, &planned.plan.toml)])
+pub fn write(plan: &mut Plan, out: &Path) -> Result<Vec<PathBuf>, Error> {
+    let files = files_to_copy(out, plan)?;
+    write_folder(out, &Copies::with_early_copies(plan, files), &[(TOML, &plan.toml)])
 }
 
 /// Returns the files to copy, with their destination names. Inputs that are already inside `out` are not copied; the
 /// draft is updated to refer to them in place.
-fn files_to_copy(out: &Path, planned: &mut Planned) -> Result<Vec<(InputPath, String)>, Error> {
+fn files_to_copy(out: &Path, plan: &mut Plan) -> Result<Vec<(InputPath, String)>, Error> {
     let root = fs::canonicalize(out).ok();
     let mut files = Vec::new();
-    for (from, name) in planned.inputs() {
-        let relative = root.as_ref().filter(|_| from.is_on_disk()).and_then(|root| {
-            let absolute = from.canonicalize().ok()?;
-            Some(absolute.strip_prefix(root).ok()?.to_string_lossy().replace('\\', "/"))
-        });
+    for (from, name) in plan.files.clone() {
+        let relative = root
+            .as_ref()
+            .filter(|_| from.is_on_disk())
+            .and_then(|root| relative_name(&from.canonicalize().ok()?, root));
         if let Some(relative) = relative {
-            planned.plan.rename(&name, &relative);
+            plan.rename(&name, &relative);
             continue;
         }
         let to = out.join(&name);
@@ -99,7 +98,7 @@ fn files_to_copy(out: &Path, planned: &mut Planned) -> Result<Vec<(InputPath, St
             continue;
         }
         if to.symlink_metadata().is_ok() {
-            return Err(exists(&to));
+            return Err(already_exists_error(&to));
         }
         files.push((from, name));
     }
@@ -152,19 +151,19 @@ fn write_folder(out: &Path, copies: &Copies, texts: &[(&str, &str)]) -> Result<V
 
 /// Creates the directory `dir`, writes `copies` and `texts` into it, and syncs it to disk.
 pub(crate) fn populate_dir(dir: &Path, copies: &Copies, texts: &[(&str, &str)]) -> Result<(), Error> {
-    fs::create_dir(dir).map_err(|error| cannot(&msg!("verb-create"), dir, &error))?;
+    fs::create_dir(dir).map_err(|error| io_error(&msg!("verb-create"), dir, &error))?;
     if copies.is_private {
-        make_private(dir).map_err(|error| cannot(&msg!("verb-create"), dir, &error))?;
+        make_private(dir).map_err(|error| io_error(&msg!("verb-create"), dir, &error))?;
     }
     // Use each early copy only once, so that a file copied under two names does not end up hard-linked.
     let mut early = copies.early.clone();
     for (from, name) in &copies.files {
-        let (read_error, to) = (|error| cannot(&msg!("verb-read"), from, &error), &dir.join(name));
+        let (read_error, to) = (|error| io_error(&msg!("verb-read"), from, &error), &dir.join(name));
         if let Some(copy) = early.remove(&**from).filter(|_| from.is_on_disk()) {
             let kept = fs::create_dir_all(parent(to)).and_then(|()| copy.keep_as(to));
-            if kept.map_err(|error| cannot(&msg!("verb-copy"), from, &error))? {
+            if kept.map_err(|error| io_error(&msg!("verb-copy"), from, &error))? {
                 if copies.is_private {
-                    make_private(to).map_err(|error| cannot(&msg!("verb-copy"), from, &error))?;
+                    make_private(to).map_err(|error| io_error(&msg!("verb-copy"), from, &error))?;
                 }
                 continue;
             }
@@ -175,13 +174,13 @@ pub(crate) fn populate_dir(dir: &Path, copies: &Copies, texts: &[(&str, &str)]) 
         } else {
             copy(from.open().map_err(read_error)?, copies.limit(copies.mode), to)
         };
-        result.map_err(|error| cannot(&msg!("verb-copy"), from, &error))?;
+        result.map_err(|error| io_error(&msg!("verb-copy"), from, &error))?;
     }
     for (name, text) in texts {
         write_file(&dir.join(name), text.as_bytes())
-            .map_err(|error| cannot(&msg!("verb-write"), name.as_ref(), &error))?;
+            .map_err(|error| io_error(&msg!("verb-write"), name.as_ref(), &error))?;
     }
-    sync_folder(dir).map_err(|error| cannot(&msg!("verb-write"), dir, &error))
+    sync_folder(dir).map_err(|error| io_error(&msg!("verb-write"), dir, &error))
 }
 
 /// Removes all permissions for `path` except its owner's.
@@ -225,7 +224,7 @@ impl NewParents {
         let dir = parent(path);
         let missing = dir.ancestors().take_while(|folder| folder.symlink_metadata().is_err());
         let new = Self(missing.map(Path::to_owned).collect());
-        fs::create_dir_all(dir).map_err(|error| cannot(&msg!("verb-create"), dir, &error))?;
+        fs::create_dir_all(dir).map_err(|error| io_error(&msg!("verb-create"), dir, &error))?;
         Ok(new)
     }
 }
@@ -252,8 +251,8 @@ impl PlacedFiles {
         let result = TempPath::try_from_path(staged).and_then(|staged| Ok(staged.persist_noclobber(to)?));
         // Another process may have just created the file. Do not overwrite it.
         result.map_err(|error| match error.kind() {
-            io::ErrorKind::AlreadyExists => exists(to),
-            _ => cannot(&msg!("verb-write"), to, &error),
+            io::ErrorKind::AlreadyExists => already_exists_error(to),
+            _ => io_error(&msg!("verb-write"), to, &error),
         })?;
         self.files.push(to.to_owned());
         Ok(())
@@ -265,7 +264,7 @@ impl PlacedFiles {
         let folders: BTreeSet<&Path> = ancestors.filter(|folder| folder.starts_with(root)).collect();
         folders
             .iter()
-            .try_for_each(|folder| sync_folder(folder).map_err(|error| cannot(&msg!("verb-write"), folder, &error)))
+            .try_for_each(|folder| sync_folder(folder).map_err(|error| io_error(&msg!("verb-write"), folder, &error)))
     }
 }
 

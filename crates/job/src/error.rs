@@ -103,7 +103,7 @@ impl Error {
         let refusal = Refusal { certification, picture: &|_, _| None, is_drafted: true, reading: &[], next: None };
         let mut error = Self::from(Message::in_each_language(|language| refusal.text(language)));
         error.0.is_undecided = true;
-        error.0.questions = Question::of_refusal(certification);
+        error.0.questions = Question::from_certification(certification);
         error.0.findings = Finding::collect_sorted(findings, acceptances, election);
         error
     }
@@ -153,7 +153,7 @@ impl Error {
         self.0.cause = match self.0.cause.downcast::<InputError>() {
             Ok(error) => {
                 let help = with_advice(&|language| error.help_in(language).map(str::to_owned));
-                let message = Message::in_each_language(|language| error.message_in(language).to_owned());
+                let message = bare_message(&error);
                 let error = if error.file() == TOML { InputError::new(error.kind(), "", message) } else { *error };
                 self.0.message = error.to_message();
                 Box::new(error.help(help))
@@ -176,8 +176,8 @@ impl<E: ToMessage + std::error::Error + Send + Sync + 'static> From<E> for Error
             Ok(questions) => Box::new(questions),
             Err(other) => other,
         };
-        let asked = cause.downcast_ref().map_or_default(ImportError::questions);
-        let questions = asked.iter().map(Question::from).collect();
+        let import_questions = cause.downcast_ref().map_or_default(ImportError::questions);
+        let questions = import_questions.iter().map(Question::from).collect();
         let needs_toml = cause.downcast_ref::<InputError>().is_some_and(|error| {
             error.file() == TOML
                 || matches!(error.kind(), InputErrorKind::ColumnMissing | InputErrorKind::ColumnRepeated)
@@ -236,4 +236,9 @@ impl Error {
     pub fn undecidable(&self) -> Option<(&Decided, &Path)> {
         self.0.undecidable.as_ref().map(|(decided, folder)| (decided, folder.as_path()))
     }
+}
+
+/// Returns the message of `error` without its location and help.
+pub(crate) fn bare_message(error: &InputError) -> Message {
+    Message::in_each_language(|language| error.message_in(language).to_owned())
 }

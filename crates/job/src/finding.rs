@@ -36,7 +36,7 @@ impl Finding {
             Self(Repr::Count { finding: finding.clone(), election: Arc::clone(&shared), is_accepted })
         };
         let mut all: Vec<Self> = findings.iter().map(convert).collect();
-        all.sort_by_key(|finding| std::cmp::Reverse(finding.of_count().map(|finding| finding.severity)));
+        all.sort_by_key(|finding| std::cmp::Reverse(finding.count_finding().map(|finding| finding.severity)));
         all
     }
 
@@ -46,13 +46,13 @@ impl Finding {
 
     /// Returns the code under which the findings reference lists this finding, or `loose-end` for unused data.
     pub fn code(&self) -> &str {
-        self.of_count().map_or("loose-end", |finding| &finding.code)
+        self.count_finding().map_or("loose-end", |finding| &finding.code)
     }
 
     /// Returns the code of the check that raised this finding, such as `near-names`, if it is a warning about how the
     /// files were read.
     pub fn check(&self) -> Option<&str> {
-        self.of_count()?.check()
+        self.count_finding()?.check()
     }
 
     /// Returns `true` if the finding prevents certification and the commission has not accepted it.
@@ -62,12 +62,12 @@ impl Finding {
 
     /// Returns `true` if the finding must be shown to readers of the result, and `false` if it is only a note.
     pub fn is_warning(&self) -> bool {
-        self.of_count().is_some_and(|finding| finding.severity != Severity::Note)
+        self.count_finding().is_some_and(|finding| finding.severity != Severity::Note)
     }
 
     /// Returns the file name, relative to the election folder, and the line number that the finding refers to, if any.
     pub fn place(&self) -> Option<(&str, u64)> {
-        self.of_count()?.place.as_ref().map(|place| (place.file.as_str(), place.line))
+        self.count_finding()?.place.as_ref().map(|place| (place.file.as_str(), place.line))
     }
 
     /// Returns a description of the finding in `language`.
@@ -93,7 +93,7 @@ impl Finding {
 #[doc(hidden)]
 impl Finding {
     /// Returns the underlying finding, with its station and figures, or `None` for a loose end.
-    pub fn of_count(&self) -> Option<&finding::Finding> {
+    pub fn count_finding(&self) -> Option<&finding::Finding> {
         if let Repr::Count { finding, .. } = &self.0 { Some(finding) } else { None }
     }
 }

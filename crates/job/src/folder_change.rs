@@ -8,7 +8,7 @@ use saylau_record::staging::{Staging, parent, rename, sync_folder};
 
 use crate::Error;
 use crate::election_folder::{Copies, NewParents, link_or_copy, populate_dir};
-use crate::paths::cannot;
+use crate::paths::io_error;
 
 /// A change to a folder that is rolled back on drop unless committed. Rolling back needs no free disk space.
 pub(crate) struct FolderChange {
@@ -37,7 +37,7 @@ impl FolderChange {
         let mut change = Self { moves: Vec::new(), _staging: staging };
         for name in copies.names() {
             let to = dir.join(name);
-            let write_error = |error| cannot(&msg!("verb-write"), &to, &error);
+            let write_error = |error| io_error(&msg!("verb-write"), &to, &error);
             let (backup, parents) = (to.exists().then(|| backups.join(name)), NewParents::create(&to)?);
             backup.iter().try_for_each(|backup| link_or_copy(&to, backup)).map_err(write_error)?;
             rename(&staged.join(name), &to).map_err(write_error)?;

@@ -19,7 +19,7 @@ use crate::drafted_folder::{input_changed_error, is_drafted};
 use crate::election_folder::{Copies, has_same_contents, make_private};
 use crate::folder_change::FolderChange;
 use crate::history::{HISTORY, History, STATES};
-use crate::paths::exists;
+use crate::paths::already_exists_error;
 use crate::{Counted, Error};
 
 /// Returns `true` if certifying an unchanged `folder` into `out` should be recorded in the folder's history.
@@ -42,8 +42,7 @@ pub(crate) fn update_with_result<T>(
     record: &Record,
     write: impl FnOnce() -> Result<T, Error>,
 ) -> Result<T, Error> {
-    let amendment =
-        if let Origin::Amended(_, planned, stamps) = &counted.origin { Some((planned, stamps)) } else { None };
+    let amendment = if let Origin::Amended(_, plan, stamps) = &counted.origin { Some((plan, stamps)) } else { None };
     let _lock = staging::hold(dir).map_err(|error| staging::overtaken(dir, error))?;
     let staging = match Staging::of(&dir.join(HISTORY)) {
         Err(error) if amendment.is_none() && is_read_only(&error) => return write(),
@@ -53,15 +52,15 @@ pub(crate) fn update_with_result<T>(
         make_private(dir).map_err(|error| staging::failed(dir, error))?;
     }
     let history = counted.extend_history(History::load(&InputPath::on_disk(dir))?)?;
-    let mut new_files = missing_files(dir, amendment.map_or_default(|(planned, _)| planned.files()));
+    let mut new_files = missing_files(dir, amendment.map_or_default(|(plan, _)| plan.files_with_manifest()));
     let amendable: Vec<&str> = counted.amendable_files().collect();
     if let Some((_, name)) =
         new_files.iter().find(|(_, name)| !amendable.contains(&name.as_str()) && dir.join(name).exists())
     {
-        return Err(exists(&dir.join(name)));
+        return Err(already_exists_error(&dir.join(name)));
     }
     new_files.splice(..0, missing_files(dir, history.files()));
-    let copies = Copies::new(new_files, amendment.map(|(planned, _)| planned));
+    let copies = Copies::new(new_files, amendment.map(|(plan, _)| plan));
     let check = || {
         amendment.and_then(|(_, stamps)| stamps.first_changed()).map_or(Ok(()), |file| Err(input_changed_error(file)))
     };
@@ -103,7 +102,7 @@ fn write_states(dir: &Path, history: &History) {
 /// # Errors
 ///
 /// Returns an error if the folder cannot be locked or read, or if its history is corrupt or cannot be written.
-pub fn keep_before(dir: &Path, texts: &[(&str, &str)]) -> Result<(), Error> {
+pub fn snapshot_folder(dir: &Path, texts: &[(&str, &str)]) -> Result<(), Error> {
     let (folder, staging) = (InputPath::on_disk(dir), Staging::of(&dir.join(HISTORY))?);
     let _lock = staging::hold(dir).map_err(|error| staging::overtaken(dir, error))?;
     let mut history = History::load(&folder)?;

@@ -21,8 +21,8 @@ use saylau_tally::mapping::Layout;
 use serde::{Deserialize, Serialize};
 
 use crate::Error;
-use crate::paths::cannot;
-use saylau_manifest::FILE as TOML;
+use crate::election_folder::TOML;
+use crate::paths::io_error;
 
 /// The name of the history directory inside an election folder. It is hidden, so file patterns in `election.toml` never
 /// match it.
@@ -51,6 +51,12 @@ pub(crate) struct State {
 }
 
 impl State {
+    /// Returns `summary`, marked as signed if this state records that it was.
+    pub(crate) fn with_signed_flag(&self, summary: ResultSummary) -> ResultSummary {
+        let signed = self.result.as_ref().is_some_and(|known| known.signed && known.record == summary.record);
+        ResultSummary { signed, ..summary }
+    }
+
     /// Returns `true` if `record` could have been produced from this state. Withheld digests are ignored. If the record
     /// withholds all of them, it must be the result that the state lists.
     pub(crate) fn matches_record(&self, record: &Record) -> bool {
@@ -116,7 +122,7 @@ impl History {
     pub(crate) fn load(folder: &InputPath) -> Result<Self, Error> {
         let (folder, mut history) = (folder.join(HISTORY), Self::default());
         let entries = if folder.is_dir() { folder.read_dir() } else { Ok(Vec::new()) };
-        for (name, entry) in entries.map_err(|error| cannot(&msg!("verb-read"), &folder, &error))? {
+        for (name, entry) in entries.map_err(|error| io_error(&msg!("verb-read"), &folder, &error))? {
             let (path, name) = (folder.join(&name), name.to_string_lossy().into_owned());
             match entry {
                 Entry::File if name == STATES => history.states = read_states(&path)?,
@@ -167,7 +173,7 @@ impl History {
         let mut files = Digests::new();
         for (name, path) in names.chain([TOML]).map(|name| (name, folder.join(name))).filter(|(_, path)| path.is_file())
         {
-            let digest = path.sha256().map_err(|error| cannot(&msg!("verb-read"), &path, &error))?;
+            let digest = path.sha256().map_err(|error| io_error(&msg!("verb-read"), &path, &error))?;
             self.copies.entry(digest.clone()).or_insert(path);
             files.insert(name.to_owned(), digest);
         }
@@ -190,8 +196,7 @@ impl History {
     /// Records `record` as the result of the latest state.
     pub(crate) fn add_result(&mut self, record: &Record) {
         if let Some((state, summary)) = self.states.last_mut().zip(ResultSummary::from_record(record)) {
-            let signed = state.result.as_ref().is_some_and(|known| known.signed && known.record == summary.record);
-            state.result = Some(ResultSummary { signed, ..summary });
+            state.result = Some(state.with_signed_flag(summary));
         }
     }
 
@@ -211,7 +216,7 @@ pub(crate) fn in_memory_file(name: &str, bytes: Vec<u8>) -> (InputPath, String) 
 }
 
 fn read_states(path: &InputPath) -> Result<Vec<State>, Error> {
-    let bytes = path.read().map_err(|error| cannot(&msg!("verb-read"), path, &error))?;
+    let bytes = path.read().map_err(|error| io_error(&msg!("verb-read"), path, &error))?;
     serde_json::from_slice(&bytes).map_err(|error| {
         let (path, line) = (path.display(), error.line());
         msg!("history-damaged", path, line).into()
@@ -223,8 +228,8 @@ fn read_states(path: &InputPath) -> Result<Vec<State>, Error> {
 /// Ballots are never copied: they may reveal how individuals voted, so deleting them must not leave a hidden copy
 /// behind.
 fn should_copy(source: &Source, loaded: &Loaded) -> bool {
-    let mut mappings = source.mappings.iter().filter_map(|index| loaded.mappings.get(usize::try_from(*index).ok()?));
-    let has_ballots = mappings.any(|mapping| matches!(mapping.layout, Layout::Choice | Layout::Marks | Layout::Cvr));
+    let has_ballots =
+        layouts(source, loaded).any(|layout| matches!(layout, Layout::Choice | Layout::Marks | Layout::Cvr));
     let is_small = source.bytes <= MAX_COPIED_BYTES && loaded.sources.len() <= MAX_COPIED_TABLES;
     is_amendable(source) || (is_small && !has_ballots)
 }
@@ -233,4 +238,9 @@ fn should_copy(source: &Source, loaded: &Loaded) -> bool {
 /// read without a mapping.
 pub(crate) fn is_amendable(source: &Source) -> bool {
     source.path == TOML || (source.mappings.is_empty() && source.rows_read > 0)
+}
+
+/// Returns the layouts with which `source` was read.
+pub(crate) fn layouts<'l>(source: &'l Source, loaded: &'l Loaded) -> impl Iterator<Item = &'l Layout> {
+    source.mappings.iter().filter_map(|index| Some(&loaded.mappings.get(usize::try_from(*index).ok()?)?.layout))
 }

@@ -7,12 +7,13 @@ use saylau_sources::error::Error;
 use saylau_tally::commission::Announced;
 use toml::Spanned;
 
-/// Returns the commission that an `election.toml` with this name and content names, and for which election.
+/// Returns the commission defined by an `election.toml` with this name and content, along with the election that it
+/// belongs to.
 ///
 /// # Errors
 ///
 /// Returns an error if the identifier, the date or the commission is invalid. Nothing else is read.
-pub fn announced(name: &str, content: &[u8]) -> Result<Option<Announced>, Error> {
+pub fn announced_commission(name: &str, content: &[u8]) -> Result<Option<Announced>, Error> {
     let file = ElectionFile::named(name, content)?;
     file.announced()?.map(|(announced, keys)| validate(&file, &keys).map(|()| announced)).transpose()
 }
@@ -23,7 +24,7 @@ pub(crate) fn validate(file: &ElectionFile, keys: &[StatedKey]) -> Result<(), Er
     for StatedKey { member, line } in keys {
         let key = parse(file, line)?;
         let Some(member) = member else { continue };
-        // One private key signs for all forms of its public half, including those of a hardware token.
+        // One private key can sign for every form of its public key, including the forms for hardware tokens.
         if let Some((other, _)) = members.iter().find(|(_, other)| other.is_of_the_same_holder(&key)) {
             let message = msg!("key-duplicate-owner", member = other);
             return Err(file.complain(line.span(), message).help(msg!("hint-own-key")));
@@ -34,12 +35,12 @@ pub(crate) fn validate(file: &ElectionFile, keys: &[StatedKey]) -> Result<(), Er
 }
 
 fn parse(file: &ElectionFile, key: &Spanned<String>) -> Result<PublicKey, Error> {
-    let complain = |message: Message| file.complain(key.span(), message).help(msg!("hint-public-key-line"));
+    let key_error = |message: Message| file.complain(key.span(), message).help(msg!("hint-public-key-line"));
     if key.get_ref().contains("PRIVATE KEY") {
-        return Err(complain(msg!("private-key-exposed")));
+        return Err(key_error(msg!("private-key-exposed")));
     }
     PublicKey::read(key.get_ref()).map_err(|error| match error {
         KeyError::Weak => file.complain(key.span(), error.to_message()).help(msg!("hint-new-key")),
-        error => complain(error.to_message()),
+        error => key_error(error.to_message()),
     })
 }

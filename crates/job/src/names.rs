@@ -5,12 +5,12 @@ use saylau_ingest::import::{joined, words};
 use saylau_sources::alike::fold;
 use saylau_sources::sheet::one_line;
 use saylau_tally::count::Account;
-use saylau_tally::text::Id;
+use saylau_tally::text::{Id, Language, Text};
 
-/// The most characters of a name that is its own identifier.
+/// The maximum length, in characters, of a name that is used as its own identifier.
 const MAX_ID_CHARS: usize = 40;
 
-/// The most names that a message lists.
+/// The maximum number of names that a message lists.
 const MAX_QUOTED: usize = 4;
 
 /// Returns `text` on one line, without invisible characters, and with control characters replaced by U+FFFD.
@@ -28,8 +28,8 @@ pub(crate) fn match_key(name: &str) -> String {
     fold(number.unwrap_or(name)) + &serial_letters(name)
 }
 
-/// Kazakh classes and houses are lettered А, Ә, Б, В, Г, Ғ, so `5Ә` is no spelling of `5А`. A letter with a full stop is
-/// an initial.
+/// Returns the letters Ә and Ғ where they are used as ordinals in `name`. Kazakh classes and houses are lettered А, Ә,
+/// Б, В, Г, Ғ, so `5Ә` must not match `5А`. A letter followed by a full stop is an initial, not an ordinal.
 fn serial_letters(name: &str) -> String {
     if !name.contains(['Ә', 'ә', 'Ғ', 'ғ']) || !name.contains(|c: char| c.is_ascii_digit()) || name.contains('.') {
         return String::new();
@@ -37,7 +37,7 @@ fn serial_letters(name: &str) -> String {
     name.to_lowercase().split(|c: char| !c.is_alphabetic()).filter(|word| matches!(*word, "ә" | "ғ")).collect()
 }
 
-/// Like [`match_key`], for a place: `Constituency No. 1` and `1.csv` both have the key of `1`.
+/// Works like [`match_key`], for a place: `Constituency No. 1` and `1.csv` both have the key of `1`.
 pub(crate) fn area_key(name: &str) -> String {
     let is_extension = |end: &str| ["csv", "tsv", "txt", "xls", "xlsx", "ods"].contains(&end);
     let name = name.rsplit_once('.').filter(|(_, end)| is_extension(end)).map_or(name, |(stem, _)| stem);
@@ -62,4 +62,20 @@ pub(crate) fn quoted_names(names: impl IntoIterator<Item: AsRef<str>>) -> Messag
     let names = Vec::from_iter(names);
     let shown = names.iter().take(MAX_QUOTED).map(|name| msg!("quoted", text = visible(name.as_ref())));
     joined(shown.chain((names.len() > MAX_QUOTED).then(|| Message::same("…"))), ", ")
+}
+
+/// Returns `true` if two names have the same [`match_key`].
+pub(crate) fn names_match(left: &str, right: &str) -> bool {
+    match_key(left) == match_key(right)
+}
+
+/// Returns `true` if `written` is `id`, or matches `name` in any language.
+pub(crate) fn matches_name(id: &Id, name: &Text, written: &str) -> bool {
+    id.as_str() == written || Language::ALL.iter().any(|language| names_match(name.get(*language), written))
+}
+
+/// Returns the first of `name`, `name-2`, `name-3`… for which `is_free` returns `true`.
+pub(crate) fn unused_name(name: &str, is_free: impl Fn(&str) -> bool) -> String {
+    let later = (2..usize::MAX).map(|number| format!("{name}-{number}"));
+    [name.to_owned()].into_iter().chain(later).find(|name| is_free(name)).unwrap_or_default()
 }

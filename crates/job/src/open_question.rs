@@ -147,12 +147,12 @@ impl Unresolved<'_> {
 impl Question {
     /// Returns the questions that block `certification`. Findings come first, because correcting the figures may also
     /// resolve a legal question.
-    pub fn of_refusal(certification: &Certification) -> Vec<Self> {
+    pub fn from_certification(certification: &Certification) -> Vec<Self> {
         let mut codes = BTreeSet::new();
         let distinct: Vec<_> =
             certification.open_causes().filter(|finding| codes.insert(&finding.code)).cloned().collect();
         if distinct.is_empty() {
-            return Self::of_results(certification.election, certification.results);
+            return Self::from_results(certification.election, certification.results);
         }
         // The command accepts only one `--reason`, so suggest accepting all findings at once.
         let acceptable = distinct.iter().filter(|finding| !finding.lacks_figures());
@@ -174,7 +174,7 @@ impl Question {
 
     /// Returns the first unresolved legal question that an option can answer, if any. Lots are applied to ties in
     /// order, so only one is asked at a time.
-    pub fn of_results(election: &Election, results: &[ContestResult]) -> Vec<Self> {
+    pub fn from_results(election: &Election, results: &[ContestResult]) -> Vec<Self> {
         let mut determinations =
             results.iter().flat_map(|result| result.determinations.iter().map(move |item| (&result.contest, item)));
         let first = determinations.find_map(|(contest, determination)| match &determination.outcome {

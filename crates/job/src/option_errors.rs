@@ -8,7 +8,8 @@ use saylau_tally::Kind;
 use saylau_tally::text::Language;
 
 use crate::election_folder::TOML;
-use crate::planned::ResolvedElection;
+use crate::error::bare_message;
+use crate::resolve::ResolvedElection;
 
 impl ResolvedElection<'_> {
     /// Rewrites `error` to refer to the option or file that produced the offending line of `election.toml`. Returns
@@ -16,9 +17,8 @@ impl ResolvedElection<'_> {
     pub(crate) fn attribute_error(&self, error: InputError) -> InputError {
         let line = error.text().filter(|_| error.file() == TOML).and_then(|line| line.split_once(" = "));
         let Some((key, toml_value)) = line else { return error };
-        let (choices, localised) = (&self.settings.choices, |language| error.message_in(language).to_owned());
-        let message = Message::in_each_language(localised);
-        let (file, message) = match (self.source_option(key, toml_value), self.hints.second_date.zip(choices.date)) {
+        let (choices, message) = (&self.settings.choices, bare_message(&error));
+        let (file, message) = match (self.source_option(key, toml_value), self.details.second_date.zip(choices.date)) {
             (Some(("--second-date", _)), Some((second, first))) if second < first => {
                 (String::new(), msg!("second-date-too-early", second, first))
             }
@@ -26,7 +26,7 @@ impl ResolvedElection<'_> {
                 (String::new(), msg!("option-with-detail", option, value = shell_word(&value), detail = message))
             }
             // Only the candidates table can supply an ID; the vote files contain just names.
-            (None, _) => match &self.hints.candidates {
+            (None, _) => match &self.details.candidates {
                 Some(table) if key == "id" => (table.display().to_string(), message),
                 _ => return error,
             },
@@ -41,7 +41,7 @@ impl ResolvedElection<'_> {
 
     /// Returns the option that produced the line `key = toml_value`, and its value as the user passed it.
     fn source_option(&self, key: &str, toml_value: &str) -> Option<(&'static str, String)> {
-        let Self { settings, hints, decisions, .. } = self;
+        let Self { settings, details, decisions, .. } = self;
         let choices = &settings.choices;
         if let Some((spelling, name)) =
             settings.reading.same.iter().find(|(spelling, _)| key.trim_matches('"') == spelling)
@@ -49,9 +49,9 @@ impl ResolvedElection<'_> {
             return Some(("--same", format!("{spelling}={name}")));
         }
         let (option, value) = match key {
-            "date" => ("--second-date", hints.second_date?.to_string()),
+            "date" => ("--second-date", details.second_date?.to_string()),
             "kind" if choices.kind != Kind::Custom => ("--kind", choices.kind.name().to_owned()),
-            "present" => ("--present", hints.present?.to_string()),
+            "present" => ("--present", details.present?.to_string()),
             "id" => ("--id", choices.id.clone()?),
             "title" => ("--title", choices.title.clone()?),
             "reason" => ("--reason", decisions.reason.clone()?),

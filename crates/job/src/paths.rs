@@ -4,6 +4,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use saylau_i18n::message::{Message, msg};
+use saylau_sources::input::InputPath;
 use saylau_tally::election::Election;
 use saylau_tally::text::Language;
 
@@ -11,7 +12,7 @@ use crate::Error;
 
 /// Strips the file extensions from `path`: `town.csv.gz` becomes `town`, and `vote 09.06.2024.xlsx` becomes
 /// `vote 09.06.2024`. Directories are returned unchanged.
-pub fn without_endings(path: &Path) -> PathBuf {
+pub fn strip_extensions(path: &Path) -> PathBuf {
     let extension = |path: &Path| path.extension().unwrap_or_default().to_string_lossy().to_ascii_lowercase();
     let last = extension(path);
     let is_extension = last.len() <= 6
@@ -27,12 +28,12 @@ pub fn without_endings(path: &Path) -> PathBuf {
 }
 
 /// Returns the error for a path that has no file name to derive an output name from, such as `/`.
-pub fn nameless() -> Error {
+pub fn missing_output_error() -> Error {
     msg!("output-folder-missing").into()
 }
 
 /// Returns the default result path for an election folder: a sibling with `-result` appended to the name.
-pub fn result_beside(folder: &Path) -> PathBuf {
+pub fn sibling_result_path(folder: &Path) -> PathBuf {
     // Remove any trailing slash, so that `-result` does not end up inside the folder.
     let folder: PathBuf = folder.components().collect();
     match folder.file_name() {
@@ -52,11 +53,21 @@ pub(crate) fn aggregate_folder_name(election: &Election) -> String {
 }
 
 /// Returns the error for a path that already exists and must not be overwritten.
-pub fn exists(path: &Path) -> Error {
+pub fn already_exists_error(path: &Path) -> Error {
     msg!("output-exists", path = path.display()).into()
 }
 
 /// Returns the error for a failed file operation. `what` is the verb, such as "read".
-pub fn cannot(what: &Message, path: &Path, error: &io::Error) -> Error {
+pub fn io_error(what: &Message, path: &Path, error: &io::Error) -> Error {
     msg!("file-operation-failed", what, path = path.display(), error).into()
+}
+
+/// Returns `true` if `path` contains an `election.toml`.
+pub(crate) fn is_election_folder(path: &InputPath) -> bool {
+    path.join(saylau_manifest::FILE).exists()
+}
+
+/// Returns `path` relative to `folder`, with `/` as the separator, or `None` if it is not inside `folder`.
+pub(crate) fn relative_name(path: &Path, folder: &Path) -> Option<String> {
+    Some(path.strip_prefix(folder).ok()?.to_string_lossy().replace('\\', "/"))
 }

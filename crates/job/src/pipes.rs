@@ -10,14 +10,14 @@ use saylau_sources::input::{Entry, InputPath};
 use saylau_sources::opening::explain;
 use tempfile::TempDir;
 
-/// Whether a path can be read only once, like standard input or a pipe. A metadata error gives `false`, and is reported
-/// when the file is opened.
+/// Returns `true` if `path` can be read only once, like standard input or a pipe. Metadata errors are ignored here and
+/// reported when the file is opened.
 fn is_pipe(path: &InputPath) -> bool {
     (path.as_os_str() == "-" && path.is_on_disk()) || path.metadata().is_ok_and(|(entry, _)| entry == Entry::Other)
 }
 
 /// Returns a path that can be read repeatedly: `path` itself, or for a pipe a copy in the temporary folder `piped`.
-pub(crate) fn rereadable(path: &InputPath, piped: &mut Option<TempDir>) -> Result<InputPath, Error> {
+pub(crate) fn buffer_if_pipe(path: &InputPath, piped: &mut Option<TempDir>) -> Result<InputPath, Error> {
     if !is_pipe(path) {
         return Ok(path.clone());
     }
@@ -28,18 +28,18 @@ pub(crate) fn rereadable(path: &InputPath, piped: &mut Option<TempDir>) -> Resul
         }
     };
     let name = path.display().to_string();
-    let (mut from, called): (Box<dyn Read>, _) = if name == "-" {
+    let (mut from, file_name): (Box<dyn Read>, _) = if name == "-" {
         (Box::new(io::stdin().lock()), "standard-input".as_ref())
     } else {
         (Box::new(path.open().map_err(|error| explain(&name, error))?), path.file_name().unwrap_or("pipe".as_ref()))
     };
-    let copy = copies.path().join(called);
+    let copy = copies.path().join(file_name);
     File::create_new(&copy)
         .and_then(|mut to| io::copy(&mut from, &mut to))
-        .map_err(|error| not_copied(&name, &error))?;
+        .map_err(|error| copy_error(&name, &error))?;
     Ok(path.store().at(copy))
 }
 
-fn not_copied(name: &str, error: &io::Error) -> Error {
+fn copy_error(name: &str, error: &io::Error) -> Error {
     Error::new(ErrorKind::Unreadable, name, msg!("temporary-copy-failed", error)).help(msg!("hint-temporary-space"))
 }

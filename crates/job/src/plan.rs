@@ -6,13 +6,14 @@ use saylau_i18n::message::Message;
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{Cache, Imported, Open, Reading};
 use saylau_sources::error::Error;
-use saylau_sources::input::InputPath;
+use saylau_sources::input::{InputPath, Store};
 use saylau_tally::text::{Language, visible};
 use tempfile::TempDir;
 use toml_edit::{Item, Table};
 
-use crate::amend::text::{ElectionText, tables};
+use crate::amend::text::ElectionText;
 use crate::election_folder::TOML;
+use crate::history::in_memory_file;
 use crate::request::Request;
 
 /// A drafted or amended election with its count.
@@ -24,12 +25,12 @@ pub struct Plan {
     pub files: Vec<(InputPath, String)>,
     /// The settings that the user must fill in before anything can be decided.
     pub open: Vec<Open>,
-    /// The count. While a setting is open, it uses a stand-in and elects nobody.
+    /// The count. While a setting is open, the count uses a placeholder for it and nobody is elected.
     pub count: Result<Loaded, Error>,
     /// How the files were read. Those that were already in the election folder are not described.
     pub reading: Reading,
-    /// Whether every ballot paper was given, or `None` if the files hold no ballots.
-    pub is_closed: Option<bool>,
+    /// Whether every contest has an explicit ballot paper, or `None` if the inputs are not ballots.
+    pub has_explicit_papers: Option<bool>,
     /// Whether the files identify who cast each ballot, so that the election folder must not be published.
     pub(crate) names_voters: bool,
     pub(crate) lacks_second_date: bool,
@@ -39,7 +40,9 @@ pub struct Plan {
     pub(crate) adds_votes: bool,
     /// The number of decimal places of the weights, if ballots are weighted.
     pub(crate) weight_decimals: Option<u8>,
-    cache: Cache,
+    pub(crate) cache: Cache,
+    /// The store that contains the files.
+    pub(crate) store: Store,
     /// The temporary folder with copies of piped input.
     pub(crate) piped: Option<TempDir>,
 }
@@ -48,7 +51,15 @@ impl From<Imported> for Plan {
     fn from(imported: Imported) -> Self {
         let Imported { toml, files, open, count, reading, is_closed, lacks_second_date, weight_decimals, cache } =
             imported;
-        Self { open, reading, is_closed, lacks_second_date, weight_decimals, cache, ..Self::new(toml, files, count) }
+        Self {
+            open,
+            reading,
+            has_explicit_papers: is_closed,
+            lacks_second_date,
+            weight_decimals,
+            cache,
+            ..Self::new(toml, files, count)
+        }
     }
 }
 
@@ -61,24 +72,25 @@ impl Plan {
             names_voters: count.as_ref().is_ok_and(|loaded| loaded.secrecy.names_voters),
             count,
             reading: Reading::default(),
-            is_closed: None,
+            has_explicit_papers: None,
             lacks_second_date: false,
             is_stored: false,
             adds_votes: false,
             weight_decimals: None,
             cache: Cache::default(),
+            store: Store::default(),
             piped: None,
         }
     }
 
     /// Returns `true` if the input is ballots or the responses to a form.
-    pub fn are_ballots(&self) -> bool {
-        self.is_closed.is_some()
+    pub fn has_ballots(&self) -> bool {
+        self.has_explicit_papers.is_some()
     }
 
     /// Returns `true` if the input is tables of totals that are not yet in an election folder.
-    pub fn are_tables(&self) -> bool {
-        !self.is_stored && !self.are_ballots()
+    pub fn has_new_totals(&self) -> bool {
+        !self.is_stored && !self.has_ballots()
     }
 
     /// Returns the assumptions of a newly drafted election, without full stops.
@@ -91,7 +103,7 @@ impl Plan {
             let line = text.as_str().or_else(|| text.get(language.code()).and_then(Item::as_str))?;
             Some(visible(line.trim_end_matches('.')).into_owned())
         };
-        tables(text.root(), "assumption").iter().filter_map(line).collect()
+        text.tables("assumption").iter().filter_map(line).collect()
     }
 
     /// Moves the count out for display. For tables, its sources are rewritten to the paths that the user gave, since no
@@ -102,7 +114,7 @@ impl Plan {
     /// Returns an error if the files could not be counted.
     pub fn sums(&mut self) -> Result<Loaded, Error> {
         let mut loaded = self.take_count()?;
-        if self.are_tables() {
+        if self.has_new_totals() {
             loaded.sources.retain(|source| source.path != TOML);
             let paths: BTreeMap<&String, &InputPath> = self.files.iter().map(|(path, name)| (name, path)).collect();
             for source in &mut loaded.sources {
@@ -119,9 +131,24 @@ impl Plan {
         std::mem::replace(&mut self.count, Err(Error::internal("the count was taken already")))
     }
 
-    /// Counts the files by the text of an `election.toml`.
-    pub(crate) fn count_by(&self, toml: &str, request: &Request) -> Result<Loaded, Error> {
+    /// Counts the files using `toml` as their `election.toml`.
+    pub(crate) fn count_with(&self, toml: &str, request: &Request) -> Result<Loaded, Error> {
         self.cache.load(toml, &self.files, &request.options, request.digests)
+    }
+
+    /// Returns all files of the election folder, with `election.toml` last.
+    pub(crate) fn files_with_manifest(&self) -> Vec<(InputPath, String)> {
+        self.files.iter().cloned().chain([in_memory_file(TOML, self.toml.clone().into_bytes())]).collect()
+    }
+
+    /// Returns the path of the first file, for use in messages.
+    pub(crate) fn first_file(&self) -> String {
+        self.files.first().map_or_default(|(path, _)| path.display().to_string())
+    }
+
+    /// Returns the figure that represents one vote of weight 1.
+    pub(crate) fn weight_unit(&self) -> u64 {
+        10_u64.pow(self.weight_decimals.unwrap_or(0).into())
     }
 
     /// Adds a line to the description of the reading.

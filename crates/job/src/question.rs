@@ -2,7 +2,7 @@
 
 use saylau_i18n::message::{Message, msg};
 use saylau_ingest::checks::Check;
-use saylau_ingest::import::{self};
+use saylau_ingest::import;
 use saylau_tally::text::Language;
 
 /// A question that neither the input files nor the law can resolve, so the user must answer it.

@@ -20,7 +20,7 @@ pub struct Reading {
     tables: Vec<TableReading>,
     papers: Vec<BallotPaper>,
     /// Whether every contest has an explicit ballot paper, or `None` if the inputs are not ballots.
-    is_closed: Option<bool>,
+    has_explicit_papers: Option<bool>,
     loose_ends: Vec<Finding>,
     names_voters: bool,
 }
@@ -154,13 +154,13 @@ impl Column {
 /// Methods for the programs of this workspace.
 #[doc(hidden)]
 impl Reading {
-    pub fn of(plan: &Plan) -> Self {
+    pub fn from_plan(plan: &Plan) -> Self {
         let privacy_note = msg!("folder-reveals-voters");
         let counted = plan.count.as_ref().map_or_default(Self::from_loaded);
         let described = Self::from(&plan.reading);
         Self {
             notes: plan.names_voters.then_some(privacy_note).into_iter().collect(),
-            is_closed: plan.is_closed.filter(|_| plan.count.is_ok()),
+            has_explicit_papers: plan.has_explicit_papers.filter(|_| plan.count.is_ok()),
             loose_ends: counted.loose_ends.into_iter().chain(described.loose_ends).collect(),
             names_voters: plan.names_voters,
             papers: counted.papers,
@@ -169,7 +169,7 @@ impl Reading {
     }
 
     /// Returns a short summary of the reading, for display above a result.
-    pub fn in_short(&self) -> &[Message] {
+    pub fn summary(&self) -> &[Message] {
         &self.summary
     }
 
@@ -179,7 +179,7 @@ impl Reading {
     }
 
     /// Returns whether every contest has an explicit ballot paper, or `None` if the inputs are not ballots.
-    pub fn is_closed(&self) -> Option<bool> {
-        self.is_closed
+    pub fn has_explicit_papers(&self) -> Option<bool> {
+        self.has_explicit_papers
     }
 }

@@ -1,22 +1,20 @@
-//! Everything that the user states about an election, as the importer and the amendments receive it.
+//! The user's inputs and options, in the form that the importer and the amendments use.
 
 use std::collections::BTreeMap;
 
 use jiff::civil::Date;
 use saylau_i18n::message::{Message, msg};
-use saylau_ingest::Digests;
-use saylau_ingest::Options;
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, Argument, DraftChoices, ImportError, Question, ReadOptions, joined, words};
+use saylau_ingest::{Digests, Options};
 use saylau_manifest::manifest::{CommissionFormat, LawFormat, unspanned};
 use saylau_sources::input::InputPath;
-use saylau_tally::Kind;
 use saylau_tally::annulment::Area;
 use saylau_tally::election::Role;
 use saylau_tally::law::Edition;
-use saylau_tally::{Threshold, ThresholdIn};
+use saylau_tally::{Kind, Threshold, ThresholdIn};
 
-/// The name of write-ins that are counted under the law.
+/// The name under which write-ins are counted in an election governed by the law.
 const OTHER_CANDIDATES: &str = "Other candidates";
 
 /// The keys of `[[expect]]`.
@@ -29,14 +27,14 @@ pub(crate) struct Request<'a> {
     pub paths: &'a [InputPath],
     pub choices: DraftChoices,
     pub reading: ReadOptions,
-    pub hints: Hints,
+    pub details: Details,
     pub decisions: &'a Decisions,
     pub controls: &'a Controls,
-    pub levels: &'a Levels,
+    pub hierarchy: &'a Hierarchy,
     pub commission: Option<CommissionFormat>,
     /// The edition of the law, if it is not the one in force on the day of voting.
     pub edition: Option<&'static Edition>,
-    /// The day of voting, if the user gave it. `choices` may have a stand-in.
+    /// The day of voting, if the user specified it. The date in `choices` may be a placeholder.
     pub day: Option<Date>,
     pub quorum: Option<Threshold>,
     pub options: Options<'a>,
@@ -44,7 +42,7 @@ pub(crate) struct Request<'a> {
     pub digests: Digests,
 }
 
-/// What a plan is made for.
+/// The purpose of a plan.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Purpose {
     /// To add up the votes.
@@ -57,9 +55,9 @@ pub enum Purpose {
     Result,
 }
 
-/// The facts of an election that its files of votes lack.
+/// Details of an election that its files of votes do not contain.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Hints {
+pub(crate) struct Details {
     pub second_round: Vec<InputPath>,
     pub second_date: Option<Date>,
     /// Whether the main input files are themselves a second round.
@@ -72,10 +70,10 @@ pub(crate) struct Hints {
     /// The table of candidates.
     pub candidates: Option<InputPath>,
     pub amends_constitution: Option<bool>,
-    /// The names that stand for lists or candidates that are not named.
+    /// The names under which votes for unnamed lists or candidates are grouped.
     pub others: Vec<String>,
     pub threshold_in: Option<ThresholdIn>,
-    /// The lists with a threshold of their own.
+    /// The lists that have their own threshold.
     pub list_thresholds: Vec<(String, Threshold)>,
 }
 
@@ -88,7 +86,7 @@ pub(crate) enum Voters {
     Table(InputPath),
 }
 
-/// What a commission has decided.
+/// The decisions of a commission.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Decisions {
     /// The winners of drawn lots, in the order of the ties.
@@ -116,16 +114,16 @@ pub(crate) struct Decisions {
     pub repeat_date: Option<Date>,
 }
 
-/// The figures that a count must have.
+/// The control figures that a count must match.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Controls {
-    pub of_election: BTreeMap<&'static str, u64>,
+    pub overall: BTreeMap<&'static str, u64>,
     pub tables: Vec<InputPath>,
 }
 
-/// The options that place a result in the chain of commissions.
+/// The options that relate a result to other commissions and results.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Levels {
+pub(crate) struct Hierarchy {
     /// The part of the election that is certified, if it is not the whole.
     pub part: Option<String>,
     /// The tables of the lower commissions' members, or folders of them.
@@ -145,23 +143,23 @@ impl Decisions {
     }
 }
 
-impl Hints {
-    pub(crate) fn table_of_voters(&self) -> Option<&InputPath> {
+impl Details {
+    pub(crate) fn voter_table(&self) -> Option<&InputPath> {
         if let Some(Voters::Table(path)) = &self.voters { Some(path) } else { None }
     }
 
     /// Returns the tables of candidates and of voters.
     pub(crate) fn tables(&self) -> impl Iterator<Item = InputPath> {
-        self.candidates.iter().chain(self.table_of_voters()).cloned()
+        self.candidates.iter().chain(self.voter_table()).cloned()
     }
 }
 
 impl Controls {
     /// Adds figures of the whole election, such as `ballots=500,invalid=9`. Returns `None` if `text` is invalid.
-    pub(crate) fn state(&mut self, text: &str) -> Option<()> {
+    pub(crate) fn add_figures(&mut self, text: &str) -> Option<()> {
         for pair in text.split(',') {
             let (name, figure) = pair.split_once('=')?;
-            self.of_election.insert(FIGURES.into_iter().find(|known| *known == name.trim())?, words::figure(figure)?);
+            self.overall.insert(FIGURES.into_iter().find(|known| *known == name.trim())?, words::figure(figure)?);
         }
         Some(())
     }
@@ -180,96 +178,101 @@ pub(crate) fn law_format(edition: Option<&Edition>, quorum: Option<Threshold>) -
 }
 
 /// Returns the error for an option that cannot be applied.
-pub(crate) fn refused(option: &str, why: Message) -> ImportError {
-    joined([Message::same(format!("`{option}`")), why], ": ").into()
+pub(crate) fn option_error(option: &str, reason: Message) -> ImportError {
+    joined([Message::same(format!("`{option}`")), reason], ": ").into()
 }
 
 /// Returns the error that asks one question.
 pub(crate) fn ask(
     check: Check,
-    place: String,
+    place: impl Into<String>,
     text: Message,
     answers: impl IntoIterator<Item = Answer>,
 ) -> ImportError {
     Question::new(check, place, text, answers).into()
 }
 
-/// Returns the answer that dismisses a doubt. `entry` is the value of `--confirm`.
-pub(crate) fn confirmation(entry: &str) -> Answer {
-    Answer::new([Argument::new("confirm", entry)], msg!("choice-keep-as-is"))
+/// Returns the answer that `written` is another spelling of a name, which the user must fill in.
+pub(crate) fn other_spelling_answer(written: &str) -> Answer {
+    Answer::new([Argument { has_placeholder: true, ..Argument::same(written, "NAME") }], msg!("choice-spelling-of"))
 }
 
-/// Returns the error for a day that cannot be placed before or after the vote.
-pub(crate) fn lacks_day() -> ImportError {
+/// Returns the error for a date that cannot be compared with the day of voting, because that day is not specified.
+pub(crate) fn missing_date_error() -> ImportError {
     msg!("other-dates-need-date").into()
 }
 
 impl Request<'_> {
-    /// Returns the edition of the law that is named, or else the one in force on the day of voting.
-    fn law(&self) -> Option<&'static Edition> {
+    /// Returns the edition of the law that the user chose, or else the one in force on the day of voting.
+    fn applicable_edition(&self) -> Option<&'static Edition> {
         self.edition.or_else(|| self.choices.date.and_then(Edition::on))
     }
 
-    /// Returns the tables that options name. They hold none of the first votes, though they may lie among the files that do.
+    /// Returns the files that options refer to. They may be in the same folder as the main files of votes, but must not
+    /// be read as such.
     pub(crate) fn side_tables(&self) -> impl Iterator<Item = InputPath> {
-        let others = self.controls.tables.iter().chain(&self.levels.lists).chain(&self.decisions.corrections);
-        self.hints.tables().chain(others.chain(&self.decisions.repeat_voting).cloned())
+        let others = self.controls.tables.iter().chain(&self.hierarchy.lists).chain(&self.decisions.corrections);
+        self.details.tables().chain(others.chain(&self.decisions.repeat_voting).cloned())
     }
 
     /// Returns `true` if an option has to be written into `election.toml` after the count.
     pub(crate) fn has_amendments(&self) -> bool {
         !self.controls.is_empty()
-            || *self.levels != Levels::default()
-            || self.hints != Hints::default()
+            || *self.hierarchy != Hierarchy::default()
+            || self.details != Details::default()
             || *self.decisions != Decisions::default()
     }
 
-    /// Asks a question, unless `--confirm` has dismissed it by `entry` or by the code of its check.
-    pub(crate) fn doubt(&self, entry: &str, mut question: Question) -> Result<(), ImportError> {
+    /// Returns `question` as an error, unless the user passed `entry` or the code of its check to `--confirm`.
+    pub(crate) fn ask_unless_confirmed(&self, entry: &str, mut question: Question) -> Result<(), ImportError> {
         if self.reading.confirmed.iter().any(|given| given == entry || given == question.check.code()) {
             return Ok(());
         }
-        question.answers.push(confirmation(entry));
+        question.answers.push(Answer::new([Argument::new("confirm", entry)], msg!("choice-keep-as-is")));
         Err(question.into())
     }
 
-    /// Calls the chamber what its law does, and gives an outcome that is not saved a day on which its law held.
-    pub(crate) fn fit_to_law(&mut self) -> Result<(), ImportError> {
+    /// Adjusts the kind to the chamber that exists under the applicable law. For an undated outcome that is not saved,
+    /// also sets a placeholder date on which that law was in force.
+    pub(crate) fn adjust_to_law(&mut self) -> Result<(), ImportError> {
         let is_named = self.edition.is_some();
-        self.choices.kind = match (self.choices.kind, self.law().map(Edition::has_senate)) {
+        self.choices.kind = match (self.choices.kind, self.applicable_edition().map(Edition::has_senate)) {
             (Kind::Majilis, Some(false)) => Kind::KurultaiList,
             (Kind::MajilisList, Some(false)) if is_named => Kind::KurultaiList,
             (Kind::KurultaiList, Some(true)) if is_named => Kind::MajilisList,
             (kind, _) => kind,
         };
         if self.day.is_none() && self.purpose == Purpose::Outcome {
-            if self.hints.second_date.or(self.decisions.day).is_some() {
-                return Err(lacks_day());
+            if self.details.second_date.or(self.decisions.day).is_some() {
+                return Err(missing_date_error());
             }
             self.choices.date = self.edition.or(Edition::all().first()).map(Edition::in_force_from);
-            // The dates of ballots cannot be compared with a stand-in.
+            // The dates of ballots cannot be compared with a placeholder.
             self.reading.confirmed.push(Check::OtherDay.code().to_owned());
         }
         Ok(())
     }
 
-    /// Gives write-ins that `--others` names an ordinary name, under a law whose ballot papers have no line for them.
+    /// Renames the write-ins passed to `--others` if the law applies, because its ballot papers have no line for
+    /// write-ins.
     pub(crate) fn rename_write_ins(&mut self) {
         let is_by_law = self.choices.kind != Kind::Custom;
-        for name in self.hints.others.iter_mut().filter(|name| is_by_law && words::option_role(name) == Role::WriteIn) {
+        for name in self.details.others.iter_mut().filter(|name| is_by_law && words::option_role(name) == Role::WriteIn)
+        {
             let written = std::mem::replace(name, OTHER_CANDIDATES.to_owned());
             self.reading.same.push((written, name.clone()));
         }
     }
 
-    /// Returns the note for a day that selects another chamber or threshold than the law of 1998 has.
+    /// Returns a note if the law on the day of voting has a different chamber or threshold from the law of 1998.
     pub(crate) fn other_law_note(&self) -> Option<Message> {
-        let law = self.law().filter(|_| self.edition.is_none())?;
-        let (bar, of_1998) = (law.list_bar().value.ratio(), Edition::named("1998")?.list_bar().value.ratio());
-        let percent = 100 * bar.numerator() / bar.denominator();
+        let law = self.applicable_edition().filter(|_| self.edition.is_none())?;
+        let (threshold, threshold_1998) =
+            (law.list_bar().value.ratio(), Edition::named("1998")?.list_bar().value.ratio());
+        let percent = 100 * threshold.numerator() / threshold.denominator();
         match self.choices.kind {
             Kind::KurultaiList if !law.has_senate() => Some(msg!("date-elects-kurultai", percent)),
-            Kind::Majilis | Kind::MajilisList if law.has_senate() && bar != of_1998 => {
+            Kind::Majilis | Kind::MajilisList if law.has_senate() && threshold != threshold_1998 => {
                 Some(msg!("date-has-other-threshold", percent))
             }
             _ => None,

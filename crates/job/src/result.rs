@@ -141,7 +141,7 @@ impl fmt::Debug for ElectionResult {
 /// Methods for the programs of this workspace.
 #[doc(hidden)]
 impl ElectionResult {
-    /// Like [`election_files`](Self::election_files), but returns each file's location and name instead of its
+    /// Works like [`election_files`](Self::election_files), but returns each file's location and name instead of its
     /// contents.
     ///
     /// # Errors
@@ -149,7 +149,7 @@ impl ElectionResult {
     /// Returns an error if the election folder or its history cannot be read.
     pub fn election_paths(&self) -> Result<Vec<(InputPath, String)>, Error> {
         let files = match &self.counted.origin {
-            Origin::Amended(_, planned, _) | Origin::Drafted(_, planned, _) => planned.files(),
+            Origin::Amended(_, plan, _) | Origin::Drafted(_, plan, _) => plan.files_with_manifest(),
             Origin::Stored(folder) => {
                 Folder::at(folder)?.matching("**")?.into_iter().map(|name| (folder.join(&name), name)).collect()
             }
@@ -160,7 +160,7 @@ impl ElectionResult {
         Ok([files, history.files()].concat())
     }
 
-    /// Like [`write_to`](Self::write_to), but also signs the result with the private keys at the paths in `keys`.
+    /// Works like [`write_to`](Self::write_to), but also signs the result with the private keys at the paths in `keys`.
     ///
     /// # Errors
     ///
@@ -185,8 +185,8 @@ impl ElectionResult {
         let signatures = signatures.transpose()?;
         let (record, write) = (documents.record(), || Ok(documents.write(out)?));
         let written = match &counted.origin {
-            Origin::Drafted(_, planned, stamps) => {
-                DraftedFolder::new(planned, counted, stamps, out)?.commit_result(counted, record, write)
+            Origin::Drafted(_, plan, stamps) => {
+                DraftedFolder::new(plan, counted, stamps, out)?.commit_result(counted, record, write)
             }
             Origin::Amended(folder, ..) => folder_update::update_with_result(folder, counted, record, write),
             Origin::Stored(folder) if folder_update::should_record_history(folder, out) => {

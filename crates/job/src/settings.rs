@@ -9,23 +9,22 @@ use saylau_ingest::import::{DraftChoices, ReadOptions, invalid_value, parse_flag
 use saylau_manifest::threshold;
 use saylau_sources::ballots::Scanner;
 use saylau_sources::values;
-use saylau_tally::Threshold;
 use saylau_tally::annulment::Area;
 use saylau_tally::law::Edition;
 use saylau_tally::rules::ranked::SkippedRanks;
-use saylau_tally::{Kind, Rule};
+use saylau_tally::{Kind, Rule, Threshold};
 use serde::de::DeserializeOwned;
 
-use crate::decided::edition_named;
+use crate::decided::find_edition;
 use crate::input::InputKind;
-use crate::request::{Controls, Decisions, Hints, Voters};
+use crate::request::{Controls, Decisions, Details, Hierarchy, Voters};
 
 /// All settings of an election other than its inputs.
 #[derive(Clone, Default)]
 #[expect(clippy::struct_excessive_bools, reason = "each field is an independent flag")]
 pub(crate) struct Settings {
     pub choices: DraftChoices,
-    pub hints: Hints,
+    pub details: Details,
     pub decisions: Decisions,
     /// How the files are read. The profile is set when the inputs are resolved.
     pub reading: ReadOptions,
@@ -33,14 +32,14 @@ pub(crate) struct Settings {
     pub is_stored: bool,
     pub profile: Option<String>,
     pub commission_name: Option<String>,
-    pub part: Option<String>,
+    pub hierarchy: Hierarchy,
     /// The attached files that options refer to by name.
     pub named_files: Vec<(InputKind, String)>,
     pub edition: Option<&'static Edition>,
     pub quorum: Option<Threshold>,
     pub controls: Controls,
     pub is_provisional: bool,
-    pub is_by_election: bool,
+
     pub merge_small: bool,
     pub no_merge_small: bool,
     pub scanner: Scanner,
@@ -88,7 +87,7 @@ impl Value<'_> {
     fn parse_threshold(self, share: &str) -> Result<Threshold, Message> {
         let option = format!("--{} {}", self.option, shell_word(self.text));
         threshold::parse(share)
-            .map_err(|why| msg!("code-with-detail-and-help", text = option, detail = why, help = threshold::HELP))
+            .map_err(|reason| msg!("code-with-detail-and-help", text = option, detail = reason, help = threshold::HELP))
     }
 
     fn parse_bool(self) -> Result<bool, Message> {
@@ -105,18 +104,18 @@ pub(crate) fn split_list_threshold(text: &str) -> Option<(&str, &str)> {
 impl Settings {
     pub(crate) fn set(&mut self, option: &str, text: &str) -> Result<(), Message> {
         let (value, owned) = (Value { option, text }, text.to_owned());
-        let Self { choices, hints, decisions, .. } = self;
+        let Self { choices, details, decisions, .. } = self;
         match option {
             "kind" => choices.kind = value.parse_choice(Kind::OF_ELECTION, Kind::name)?,
             "rule" => choices.rule = Some(value.parse_choice(Rule::DECIDING, Rule::name)?),
             "seats" => choices.seats = Some(value.parse_positive()?),
             "threshold" => choices.threshold = Some(value.parse_threshold(text)?),
-            "threshold-in" => hints.threshold_in = Some(value.parse_word()?),
+            "threshold-in" => details.threshold_in = Some(value.parse_word()?),
             "list-threshold" => {
                 let (list, share) = split_list_threshold(text).ok_or_else(|| msg!("invalid-list-threshold", text))?;
-                hints.list_thresholds.push((list.to_owned(), value.parse_threshold(share)?));
+                details.list_thresholds.push((list.to_owned(), value.parse_threshold(share)?));
             }
-            "others" => hints.others.push(value.non_empty()?),
+            "others" => details.others.push(value.non_empty()?),
             "base" => choices.base = Some(value.parse_word()?),
             "method" => choices.method = Some(value.parse_word()?),
             "date" => choices.date = Some(value.parse_day()?),
@@ -126,21 +125,22 @@ impl Settings {
             "profile" => self.profile = Some(owned),
 
             "second-round" => self.named_files.push((InputKind::SecondRound, owned)),
-            "second-date" => hints.second_date = Some(value.parse_day()?),
+            "second-date" => details.second_date = Some(value.parse_day()?),
             "round" => {
-                hints.is_runoff = value.parse_choice(&[false, true], |is_runoff| if is_runoff { "2" } else { "1" })?;
+                details.is_runoff =
+                    value.parse_choice(&[false, true], |is_runoff| if is_runoff { "2" } else { "1" })?;
             }
-            "withdrawn" => hints.withdrawn.push(owned),
+            "withdrawn" => details.withdrawn.push(owned),
             "voters" => match words::figure(text) {
-                Some(number) => hints.voters = Some(Voters::Number(number)),
+                Some(number) => details.voters = Some(Voters::Number(number)),
                 None if text.bytes().all(|byte| b"0123456789.,".contains(&byte)) => {
                     return Err(msg!("voters-not-integer"));
                 }
                 None => self.named_files.push((InputKind::Voters, owned)),
             },
-            "present" => hints.present = Some(value.parse_positive()?),
+            "present" => details.present = Some(value.parse_positive()?),
             "candidates" => self.named_files.push((InputKind::Candidates, owned)),
-            "amends-constitution" => hints.amends_constitution = Some(value.parse_bool()?),
+            "amends-constitution" => details.amends_constitution = Some(value.parse_bool()?),
 
             "overvote" => choices.ranked.overvote = Some(value.parse_word()?),
             "repeated" => choices.ranked.repeated = Some(value.parse_word()?),
@@ -172,18 +172,18 @@ impl Settings {
             "commission" => self.named_files.push((InputKind::Commission, owned)),
             "commission-name" => self.commission_name = Some(value.non_empty()?),
 
-            "part" => self.part = Some(Value { option, text: text.trim() }.non_empty()?),
+            "part" => self.hierarchy.part = Some(Value { option, text: text.trim() }.non_empty()?),
             "lower-commissions" => self.named_files.push((InputKind::LowerCommissions, owned)),
             "lists" => self.named_files.push((InputKind::Lists, owned)),
             "completes" => self.named_files.push((InputKind::Completed, owned)),
-            "by-election" => self.is_by_election = value.parse_bool()?,
-            "law" => self.edition = Some(edition_named(text)?),
+            "by-election" => self.hierarchy.is_by_election = value.parse_bool()?,
+            "law" => self.edition = Some(find_edition(text)?),
             "quorum" if text.trim_start_matches(['>', '=', ' ', '0']).starts_with('.') && !text.ends_with('%') => {
                 return Err(msg!("invalid-quorum-option", share = text));
             }
             "quorum" => self.quorum = Some(value.parse_threshold(text)?),
             "expect" if text.contains('=') => {
-                self.controls.state(text).ok_or_else(|| msg!("invalid-expect-option", text))?
+                self.controls.add_figures(text).ok_or_else(|| msg!("invalid-expect-option", text))?
             }
             "expect" => self.named_files.push((InputKind::Controls, value.non_empty()?)),
             "provisional" => self.is_provisional = value.parse_bool()?,

@@ -1,4 +1,4 @@
-//! Finds and reads the results among the paths that the user names.
+//! Finds and reads result folders among the input paths.
 
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_ingest::import::files::{expand, is_clutter};
@@ -7,6 +7,7 @@ use saylau_record::record::Record;
 use saylau_sources::input::InputPath;
 
 use crate::Files;
+use crate::paths::{is_election_folder, relative_name};
 
 /// Reads the record of the result in `folder`, after verifying the result.
 pub(crate) fn verified_record(folder: &InputPath) -> Result<Record, Message> {
@@ -15,12 +16,12 @@ pub(crate) fn verified_record(folder: &InputPath) -> Result<Record, Message> {
         return Err(msg!("input-not-result", name));
     }
     let read = |path: InputPath| {
-        let name = path.strip_prefix(&**folder).ok()?.to_string_lossy().replace('\\', "/");
+        let name = relative_name(&path, folder)?;
         Some((name, path.read().ok()?))
     };
     let files: Files = expand(std::slice::from_ref(folder)).unwrap_or_default().into_iter().filter_map(read).collect();
     let record = reading::read(files.get("record.json").unwrap_or_default());
-    let record = record.map_err(|unread| msg!("with-detail", text = name, detail = unread.to_message()))?;
+    let record = record.map_err(|error| msg!("with-detail", text = name, detail = error.to_message()))?;
     if crate::verify(&files).is_ok_and(|verification| verification.passed()) {
         Ok(record)
     } else {
@@ -28,14 +29,15 @@ pub(crate) fn verified_record(folder: &InputPath) -> Result<Record, Message> {
     }
 }
 
-/// Whether a path is the folder of a result.
+/// Returns `true` if `path` is a result folder.
 pub(crate) fn is_result(path: &InputPath) -> bool {
     path.join("record.json").is_file() && path.join("results.csv").is_file()
 }
 
-/// The result at a path, or those right in it. An election's folder holds none but its own.
+/// Returns `path` if it is a result, and otherwise the results directly inside it. Results inside an election folder
+/// belong to that election and are skipped.
 pub(crate) fn results_in(path: &InputPath) -> Vec<InputPath> {
-    if path.join("election.toml").exists() {
+    if is_election_folder(path) {
         Vec::new()
     } else if is_result(path) {
         vec![path.clone()]
@@ -44,7 +46,7 @@ pub(crate) fn results_in(path: &InputPath) -> Vec<InputPath> {
     }
 }
 
-/// What lies right in a folder; nothing if there is no such folder.
+/// Returns the entries of `folder`, or an empty iterator if it cannot be read.
 pub(crate) fn entries(folder: &InputPath) -> impl Iterator<Item = InputPath> {
     let names = folder.read_dir().unwrap_or_default().into_iter().map(|(name, _)| name);
     names.filter(|name| !is_clutter(&name.to_string_lossy())).map(|name| folder.join(&name))

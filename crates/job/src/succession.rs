@@ -173,16 +173,14 @@ fn result_for_state<'f>(state: &State, found: &'f [FoundResult]) -> Option<(Resu
     let candidates = candidates.filter(|(summary, result)| {
         result.is_signed || state.result.as_ref().is_none_or(|recorded| recorded.record == summary.record)
     });
-    let was_signed = |summary: &ResultSummary| {
-        state.result.as_ref().is_some_and(|recorded| recorded.signed && recorded.record == summary.record)
-    };
+
     let best = candidates.max_by_key(|(summary, result)| (result.is_signed, summary.corrections));
-    let best = best.map(|(summary, result)| (ResultSummary { signed: was_signed(&summary), ..summary }, Some(result)));
+    let best = best.map(|(summary, result)| (state.with_signed_flag(summary), Some(result)));
     best.or_else(|| Some((state.result.clone()?, None)))
 }
 
-/// Like [`find_for_folder`], for an election without a folder. Looks next to the `first` input for a signed result with
-/// the same votes and fewer corrections.
+/// Works like [`find_for_folder`], for an election without a folder. Looks next to the `first` input for a signed
+/// result with the same votes and fewer corrections.
 pub(crate) fn find_for_files(first: &InputPath, loaded: &Loaded) -> Option<Succession> {
     let (corrections, files) = (loaded.corrections.as_ref()?.len(), digests_by_path(&loaded.sources));
     let is_same_election = |FoundResult { record, is_signed }: &&FoundResult| {

@@ -1,10 +1,9 @@
 //! Typed setters for the common options of an [`Election`].
 
 use saylau_ingest::import::invalid_value;
-use saylau_tally::{Base, Method, Threshold, ThresholdIn};
-use saylau_tally::{Kind, Rule};
+use saylau_tally::{Base, Kind, Method, Rule, Threshold, ThresholdIn};
 
-use crate::decided::edition_named;
+use crate::decided::find_edition;
 use crate::{Election, Input};
 
 /// A total from the official results sheet (the *protocol*) that the count must match.
@@ -34,21 +33,21 @@ impl Election {
 
     /// Overrides the threshold for one list. A threshold of "at least 0 %" exempts the list.
     pub fn list_threshold(mut self, list: &str, threshold: Threshold) -> Self {
-        self.settings.hints.list_thresholds.push((list.to_owned(), threshold));
+        self.settings.details.list_thresholds.push((list.to_owned(), threshold));
         let claimed = self.claims.add_threshold(list, threshold);
         self.checked(claimed)
     }
 
     /// Sets whether list thresholds apply per constituency or nationwide. The default is [`ThresholdIn::Constituency`].
     pub fn threshold_in(mut self, threshold_in: ThresholdIn) -> Self {
-        self.settings.hints.threshold_in = Some(threshold_in);
+        self.settings.details.threshold_in = Some(threshold_in);
         self
     }
 
     /// Treats the votes under `name` as valid votes for unnamed lists or candidates. They count towards the
     /// [`base`](Self::base) but win no seats.
     pub fn others(mut self, name: &str) -> Self {
-        self.settings.hints.others.push(name.to_owned());
+        self.settings.details.others.push(name.to_owned());
         self
     }
 
@@ -78,7 +77,7 @@ impl Election {
 
     /// Applies this edition of the law, such as `1998`, instead of the one in force on the day of voting.
     pub fn law(mut self, edition: &str) -> Self {
-        let named = edition_named(edition).map(|edition| self.settings.edition = Some(edition));
+        let named = find_edition(edition).map(|edition| self.settings.edition = Some(edition));
         self.checked(named)
     }
 
@@ -97,7 +96,7 @@ impl Election {
             ControlFigure::Invalid(number) => ("invalid", number),
             ControlFigure::Stations(number) => ("stations", number),
         };
-        self.settings.controls.of_election.insert(name, number);
+        self.settings.controls.overall.insert(name, number);
         let claimed = self.claims.add_figure(name, number);
         self.checked(claimed)
     }

@@ -8,7 +8,7 @@ use saylau_sources::input::InputPath;
 use saylau_tally::text::{Language, visible};
 
 use crate::earlier_state::EarlierState;
-use crate::{Decided, Error, Files, Input, edition_named, input};
+use crate::{Decided, Error, Files, Input, find_edition, input};
 
 /// The outcome of verifying a result.
 #[derive(Debug)]
@@ -16,14 +16,14 @@ pub struct Verification {
     checks: saylau_report::Verification,
     /// The error that prevented recounting the inputs, if any.
     recount_error: Option<Error>,
-    changed_files: GoneOn,
+    changed_files: ChangedFiles,
 }
 
 /// The files that were added to or replaced in an election folder after a result was produced from it.
 #[derive(Debug, Default)]
-pub struct GoneOn(pub Vec<String>);
+pub struct ChangedFiles(pub Vec<String>);
 
-impl GoneOn {
+impl ChangedFiles {
     /// Returns a paragraph that lists the files, or an empty string if there are none.
     pub fn text(&self, language: Language) -> String {
         const MAX_NAMES: usize = 10;
@@ -80,11 +80,11 @@ pub fn verify(result: &Files) -> Result<Verification, Error> {
     Ok(Verification {
         checks: Unverified::of_files(&result.0)?.verify(None)?,
         recount_error: None,
-        changed_files: GoneOn::default(),
+        changed_files: ChangedFiles::default(),
     })
 }
 
-/// Like [`verify`](fn@verify), but also recomputes the result from the `election` folder.
+/// Works like [`verify`](fn@verify), but also recomputes the result from the `election` folder.
 ///
 /// If a runoff, correction or lot has been added to the folder since, the folder is counted in its earlier state and
 /// [`Verification::text`] mentions this.
@@ -112,10 +112,10 @@ pub fn recount(
     result: &Unverified,
     inputs: Option<&InputPath>,
     options: &Options,
-) -> Result<(saylau_report::Verification, Option<Error>, GoneOn), Error> {
+) -> Result<(saylau_report::Verification, Option<Error>, ChangedFiles), Error> {
     // If the record is unreadable, the result's own checks report why.
     let Some((inputs, record)) = inputs.zip(result.record()) else {
-        return Ok((result.verify(None)?, None, GoneOn::default()));
+        return Ok((result.verify(None)?, None, ChangedFiles::default()));
     };
     match decide_for_record(record, inputs, options) {
         Ok((decided, changed_files)) => {
@@ -126,16 +126,18 @@ pub fn recount(
         Err(error) => {
             let mut verification = result.verify(None)?;
             verification.reject_inputs();
-            Ok((verification, Some(error), GoneOn::default()))
+            Ok((verification, Some(error), ChangedFiles::default()))
         }
     }
 }
 
 /// Decides the election in `folder`, in the state from which `record` was produced.
-fn decide_for_record(record: &Record, folder: &InputPath, options: &Options) -> Result<(Decided, GoneOn), Error> {
-    let edition = Some(record.edition.law().map_or_else(|| edition_named(&record.edition.name), Ok)?);
+fn decide_for_record(record: &Record, folder: &InputPath, options: &Options) -> Result<(Decided, ChangedFiles), Error> {
+    let edition = Some(record.edition.law().map_or_else(|| find_edition(&record.edition.name), Ok)?);
     Ok(match EarlierState::find(record, folder)? {
-        Some(state) => (Decided::of_loaded(folder, state.count(folder, options)?, edition)?, GoneOn(state.changed)),
-        None => (Decided::of_folder(folder, edition, options)?, GoneOn::default()),
+        Some(state) => {
+            (Decided::from_loaded(folder, state.count(folder, options)?, edition)?, ChangedFiles(state.changed))
+        }
+        None => (Decided::from_folder(folder, edition, options)?, ChangedFiles::default()),
     })
 }

@@ -42,7 +42,7 @@ pub(crate) fn reading(reading: &Reading) -> Value {
         "tables": tables(reading.tables()),
         "papers": reading.ballot_papers().iter().map(paper).collect::<Value>(),
         "looseEnds": reading.loose_ends().iter().map(finding).collect::<Value>(),
-        "lines": localised(|language| reading.in_short().iter().map(|line| line.get(language)).collect::<Vec<_>>().join("\n")),
+        "lines": localised(|language| reading.summary().iter().map(|line| line.get(language)).collect::<Vec<_>>().join("\n")),
         "namesVoters": reading.names_voters(),
     })
 }
@@ -136,9 +136,9 @@ fn finding(finding: &Finding) -> Value {
         "help": localised(|language| finding.help(language)),
         "code": finding.code(),
         "place": finding.place(),
-        "contest": finding.of_count().map(|finding| &finding.contest),
-        "station": finding.of_count().map(|finding| &finding.station),
-        "values": finding.of_count().map(|finding| &finding.values),
+        "contest": finding.count_finding().map(|finding| &finding.contest),
+        "station": finding.count_finding().map(|finding| &finding.station),
+        "values": finding.count_finding().map(|finding| &finding.values),
         "warning": finding.is_warning(),
         "blocking": finding.is_blocking(),
     })

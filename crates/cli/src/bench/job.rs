@@ -93,9 +93,8 @@ impl Job {
     fn tally(&mut self, record: bool) -> Result<(Vec<PathBuf>, InputSize, JobOutput), Failure> {
         let plan = self
             .import
-            .measure(record, || self.election_args.election(&self.files).plan(Purpose::Sums, Digests::Unseen))?
-            .plan;
-        let size = InputSize::new(&plan.count?, plan.is_closed.is_some());
+            .measure(record, || self.election_args.election(&self.files).plan(Purpose::Sums, Digests::Unseen))?;
+        let size = InputSize::new(&plan.count?, plan.has_explicit_papers.is_some());
         Ok((plan.files.into_iter().map(|(path, _)| path.to_path_buf()).collect(), size, JobOutput::Sums))
     }
 
@@ -103,11 +102,10 @@ impl Job {
         let (counted, folder) = self.import.measure(record, || {
             let election = self.election_args.election(&self.files).option("provisional", true);
             let counted = election.count_to_write(Some(out))?;
-            let folder = counted.keep_undecided(out)?;
+            let folder = counted.save_undecided(out)?;
             Ok::<_, Failure>((counted, folder))
         })?;
-        let (decided, are_ballots) =
-            (&counted.decided, counted.drafted().is_some_and(|planned| planned.plan.are_ballots()));
+        let (decided, are_ballots) = (&counted.decided, counted.drafted().is_some_and(saylau_job::Plan::has_ballots));
         let is_provisional = !decided.certification(false)?.can_be_certified();
         let certification = decided.certification(is_provisional)?;
         let documents = self.report.measure(record, || Documents::sharing(&certification, Some(decided.clone())))?;

@@ -8,7 +8,7 @@ use saylau_i18n::message::{Message, msg};
 use saylau_i18n::tr;
 use saylau_i18n::wording::{self, Names};
 use saylau_ingest::load;
-use saylau_job::announced;
+use saylau_job::announced_commission;
 use saylau_job::{Election, Input};
 use saylau_record::certification::Certification;
 use saylau_record::signatures::{SignatureFiles, Signatures};
@@ -110,7 +110,8 @@ impl Desk {
         let out = self.result(number);
         let record = fs::read(out.join("record.json")).ok()?;
         let toml = fs::read(self.folder.join("election.toml")).ok()?;
-        let commission = announced("election.toml", &toml).ok().flatten().map(|announced| announced.commission);
+        let commission =
+            announced_commission("election.toml", &toml).ok().flatten().map(|announced| announced.commission);
         let files = SignatureFiles::read(&out).unwrap_or_default();
         let signatures = Signatures::of(&files, &record, commission.as_ref());
         let signed: Vec<&Id> = signatures.signed().into_iter().map(|member| &member.id).collect();

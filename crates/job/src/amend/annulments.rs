@@ -10,16 +10,15 @@ use saylau_ingest::import::{Answer, Argument, ImportError};
 use saylau_sources::nearest::did_you_mean;
 use saylau_tally::annulment::{Annulment, Area};
 use saylau_tally::election::{Contest, ContestKind};
-use saylau_tally::law::{RepeatVoting, annulment_rule};
+use saylau_tally::law::annulment_rule;
 use saylau_tally::text::{Id, Language};
 use toml_edit::{Table, value};
 
-use super::corrections::is_called;
+use super::Editor;
 use super::decisions::author_and_date;
-use super::text::tables;
-use super::{Editor, is_second};
-use crate::names::match_key;
-use crate::request::{ask, refused};
+use crate::contests::{counted_stations, first_round_id, is_second_round};
+use crate::names::{matches_name, names_match};
+use crate::request::{ask, option_error};
 
 /// The value of `--annul-in` that selects every contest.
 const ALL: &str = "all";
@@ -47,7 +46,7 @@ impl Target<'_> {
 }
 
 impl Editor<'_> {
-    pub(super) fn enter_annulments(&mut self) -> Result<(), ImportError> {
+    pub(super) fn apply_annulments(&mut self) -> Result<(), ImportError> {
         let decisions = self.request.decisions;
         if decisions.annulled.is_empty() {
             return Ok(());
@@ -56,7 +55,7 @@ impl Editor<'_> {
         let (mut new, mut seen) = (Vec::new(), BTreeSet::new());
         for (area, name) in &decisions.annulled {
             let option = format!("--annul {}", shell_word(&format!("{}={name}", area.name())));
-            let targets = select(&self.loaded, *area, name, &decisions.annulled_in, &option)?;
+            let targets = find_targets(&self.loaded, *area, name, &decisions.annulled_in, &option)?;
             for target in targets.iter().filter(|target| seen.insert((&target.contest.id, target.area, target.name())))
             {
                 if !self.is_recorded(target, &option)? {
@@ -65,7 +64,7 @@ impl Editor<'_> {
             }
         }
         if !new.is_empty() {
-            tables(self.text_mut()?.root(), "annulment").extend(new);
+            self.text_mut()?.tables("annulment").extend(new);
             self.count_corrected()?;
         }
         Ok(())
@@ -82,15 +81,15 @@ impl Editor<'_> {
         {
             return Ok(true);
         }
-        let why = msg!("already-annulled", date = known.date);
-        Err(refused(option, why))
+        let reason = msg!("already-annulled", date = known.date);
+        Err(option_error(option, reason))
     }
 
     fn annulment_table(&self, target: &Target, option: &str) -> Result<Table, ImportError> {
         let decisions = self.request.decisions;
-        let rule = self.edition().map(|edition| annulment_rule(&target.contest.kind, target.area, edition).1);
+        let (_, rule) = annulment_rule(&target.contest.kind, target.area, self.edition());
         let is_repeated = (!decisions.repeat_voting.is_empty()).then_some(true);
-        let Some(votes_again) = decisions.votes_again.or(is_repeated).or(rule.and_then(RepeatVoting::implied)) else {
+        let Some(votes_again) = decisions.votes_again.or(is_repeated).or(rule.implied()) else {
             let otherwise = match target.area {
                 Area::Constituency => msg!("choice-seat-stays-open"),
                 Area::Station | Area::Region => msg!("choice-decide-without"),
@@ -114,44 +113,45 @@ impl Editor<'_> {
     }
 }
 
-/// Returns the places that `--annul` means, one for each contest. `contests` are the values of `--annul-in`.
-fn select<'l>(
+/// Returns the places that `--annul` refers to, one per contest. `contests` are the values of `--annul-in`.
+fn find_targets<'l>(
     loaded: &'l Loaded,
     area: Area,
     name: &str,
     contests: &[String],
     option: &str,
 ) -> Result<Vec<Target<'l>>, ImportError> {
-    let is_named = |contest: &Contest, name: &String| name == ALL || is_called(&contest.id, &contest.title, name);
+    let is_named = |contest: &Contest, name: &String| name == ALL || matches_name(&contest.id, &contest.title, name);
     let all = &loaded.election.contests;
     if let Some(unknown) = contests.iter().find(|name| !all.iter().any(|contest| is_named(contest, name))) {
         let known = all.iter().map(|contest| contest.id.as_str()).collect::<Vec<_>>().join(", ");
-        return Err(refused(&format!("--annul-in {}", shell_word(unknown)), msg!("hint-known-contests", known)));
+        return Err(option_error(&format!("--annul-in {}", shell_word(unknown)), msg!("hint-known-contests", known)));
     }
     let is_selected = |contest: &&Contest| contests.is_empty() || contests.iter().any(|name| is_named(contest, name));
     let places: Vec<Target> =
         all.iter().filter(is_selected).flat_map(|contest| places(loaded, contest, area)).collect();
     let mut targets: Vec<Target> = places.iter().filter(|target| target.name() == name).cloned().collect();
     if targets.is_empty() {
-        targets.extend(places.iter().filter(|target| is_meant(loaded, target, name)).cloned());
+        targets.extend(places.iter().filter(|target| is_alias(loaded, target, name)).cloned());
     }
     let Some(first) = targets.first() else {
         let names: Vec<String> = places.iter().map(Target::name).collect();
         let meant = did_you_mean(name, names.iter().map(String::as_str));
-        return Err(refused(option, msg!("place-not-found", meant)));
+        return Err(option_error(option, msg!("place-not-found", meant)));
     };
     if targets.windows(2).any(|pair| pair[0].contest.id == pair[1].contest.id) {
         let names: BTreeSet<String> = targets.iter().map(Target::name).collect();
         let names = Vec::from_iter(names).join(", ");
-        return Err(refused(option, msg!("place-ambiguous", names)));
+        return Err(option_error(option, msg!("place-ambiguous", names)));
     }
-    // The law's contests of one day share their stations, and a constituency is annulled with all its rounds.
+    // Statutory contests held on the same day share their stations, and a constituency is annulled in all its rounds.
     let is_one_vote = |target: &Target| {
-        let family = |target: &Target| target.contest.first_round().unwrap_or(&target.contest.id).clone();
         let is_by_law = !matches!(target.contest.kind, ContestKind::Custom(_));
         match target.area {
-            Area::Constituency => family(target) == family(first),
-            Area::Station | Area::Region => is_by_law && is_second(target.contest) == is_second(first.contest),
+            Area::Constituency => first_round_id(target.contest) == first_round_id(first.contest),
+            Area::Station | Area::Region => {
+                is_by_law && is_second_round(target.contest) == is_second_round(first.contest)
+            }
         }
     };
     if contests.is_empty() && targets.len() > 1 && !targets.iter().all(is_one_vote) {
@@ -173,7 +173,7 @@ fn places<'l>(loaded: &'l Loaded, contest: &'l Contest, area: Area) -> Vec<Targe
     if area == Area::Constituency || (area == Area::Region && contest.kind == ContestKind::Senate) {
         return contest.constituencies.iter().map(|paper| target(Area::Constituency, &paper.id)).collect();
     }
-    let counted = loaded.counts.iter().filter(|count| count.contest == contest.id).flat_map(|count| &count.stations);
+    let counted = counted_stations(loaded, &contest.id).iter();
     let missing = loaded.expected.iter().filter(|entry| entry.contest == contest.id).flat_map(|entry| &entry.missing);
     let stations = counted
         .map(|row| (&row.station, row.region.as_ref(), Some(&row.constituency)))
@@ -194,16 +194,14 @@ fn places<'l>(loaded: &'l Loaded, contest: &'l Contest, area: Area) -> Vec<Targe
 }
 
 /// Returns `true` if `name` is another way to name the place: its title, or the end of a station's full name.
-fn is_meant(loaded: &Loaded, Target { contest, area, place, .. }: &Target, name: &str) -> bool {
+fn is_alias(loaded: &Loaded, Target { contest, area, place, .. }: &Target, name: &str) -> bool {
     match area {
         Area::Station => place.as_str().rsplit('/').next() == Some(name),
         Area::Region => {
-            loaded.election.regions.iter().any(|region| region.id == **place && is_called(place, &region.name, name))
+            loaded.election.regions.iter().any(|region| region.id == **place && matches_name(place, &region.name, name))
         }
         // Under a custom rule, each constituency of a table is a contest.
-        Area::Constituency if **place == Id::nation() => {
-            match_key(contest.first_round().unwrap_or(&contest.id).as_str()) == match_key(name)
-        }
-        Area::Constituency => contest.constituency(place).is_some_and(|paper| is_called(place, &paper.name, name)),
+        Area::Constituency if **place == Id::nation() => names_match(first_round_id(contest).as_str(), name),
+        Area::Constituency => contest.constituency(place).is_some_and(|paper| matches_name(place, &paper.name, name)),
     }
 }

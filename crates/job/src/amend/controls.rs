@@ -1,46 +1,47 @@
-//! Records the control figures of `--expect`, under the names that the count has for contests and places.
+//! Records the control figures of `--expect`, with contests and places spelt as in the count.
 
 mod table;
 
-use crate::names::{match_key, quoted_names};
-use crate::request::refused;
-use crate::side_tables::SideTable;
-use saylau_ingest::import::{ImportError, Role};
 use std::collections::BTreeMap;
 
 use saylau_i18n::message::msg;
 use saylau_ingest::Loaded;
+use saylau_ingest::import::{ImportError, Role};
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::text::{Id, Language};
 use toml_edit::{Array, Item, Table, value};
 
-use super::text::{number, tables};
-use super::{Editor, is_second};
+use super::Editor;
+use super::text::number;
+use crate::contests::is_second_round;
+use crate::names::{match_key, names_match, quoted_names};
+use crate::request::option_error;
+use crate::side_tables::SideTable;
 
 const PLACES: [&str; 3] = ["region", "constituency", "station"];
 
-/// The control figures of one place, or of all.
+/// The control figures for one place or for the whole election.
 #[derive(Default)]
 struct Row {
     contest: Option<String>,
-    is_second: Option<bool>,
+    is_second_round: Option<bool>,
     places: BTreeMap<&'static str, String>,
     figures: BTreeMap<&'static str, u64>,
 }
 
 impl Editor<'_> {
     /// Applies `--expect`. A figure replaces the one that a stored election has for the same place.
-    pub(super) fn enter_controls(&mut self) -> Result<(), ImportError> {
+    pub(super) fn apply_controls(&mut self) -> Result<(), ImportError> {
         let controls = self.request.controls;
         if controls.is_empty() {
             return Ok(());
         }
-        let mut rows = vec![Row { figures: controls.of_election.clone(), ..Row::default() }];
+        let mut rows = vec![Row { figures: controls.overall.clone(), ..Row::default() }];
         for path in &controls.tables {
             rows.extend(table::rows(&SideTable::read(path, self.request)?.without_signatures(), self.request)?);
         }
         let spellings = spellings(self.loaded()?);
-        let unit = 10_u64.pow(self.plan.weight_decimals.unwrap_or(0).into());
+        let unit = self.plan.weight_unit();
         let mut entries = Vec::new();
         for mut row in rows.into_iter().filter(|row| !row.figures.is_empty()) {
             for contests in self.contests_of(&mut row)? {
@@ -53,10 +54,10 @@ impl Editor<'_> {
                 entries.push(entry);
             }
         }
-        let stored = tables(self.text_mut()?.root(), "expect");
+        let stored = self.text_mut()?.tables("expect");
         let mut known: BTreeMap<_, _> = stored.iter().map(subject).zip(0..).collect();
         for entry in entries {
-            match known.remove(&subject(&entry)).and_then(|at| stored.get_mut(at)) {
+            match known.remove(&subject(&entry)).and_then(|index| stored.get_mut(index)) {
                 Some(old) => old.extend(entry),
                 None => stored.push(entry),
             }
@@ -64,40 +65,41 @@ impl Editor<'_> {
         Ok(())
     }
 
-    /// The groups of contests that must each have the figures of a row. Unless it names a round, it is of the first one
-    /// that this command reads.
+    /// Returns the groups of contests that must each match the figures of `row`. A row without a round applies to the
+    /// first round that this command reads.
     fn contests_of(&self, row: &mut Row) -> Result<Vec<Vec<&Contest>>, ImportError> {
         let all = &self.loaded.election.contests;
-        let adds_runoff = self.plan.is_stored && !self.request.hints.second_round.is_empty();
-        let wanted = row.is_second.unwrap_or(adds_runoff || all.iter().all(is_second));
-        let is_called = |contest: &Contest, name: &str| {
+        let adds_runoff = self.plan.is_stored && !self.request.details.second_round.is_empty();
+        let wanted = row.is_second_round.unwrap_or(adds_runoff || all.iter().all(is_second_round));
+        let has_title = |contest: &Contest, name: &str| {
             let titles = Language::ALL.map(|language| contest.title.get(language));
-            titles.into_iter().chain([contest.id.as_str()]).any(|own| match_key(own) == match_key(name))
+            titles.into_iter().chain([contest.id.as_str()]).any(|title| names_match(title, name))
         };
         // Under a custom rule, each constituency of a table is a contest.
-        let has = |role| {
+        let has_role = |role| {
             self.plan.reading.tables.iter().flat_map(|table| &table.columns).any(|column| column.role == Some(role))
         };
-        let is_whole =
+        let is_undivided =
             |contest: &Contest| matches!(contest.kind, ContestKind::Custom(_)) && contest.constituencies.len() == 1;
-        let are_places = all.iter().all(is_whole) && !has(Role::Contest) && has(Role::Constituency);
-        let names_contest = |name: &String| all.iter().any(|contest| is_called(contest, name));
+        let contests_are_places =
+            all.iter().all(is_undivided) && !has_role(Role::Contest) && has_role(Role::Constituency);
+        let names_contest = |name: &String| all.iter().any(|contest| has_title(contest, name));
         if row.contest.is_none() && row.places.get("constituency").is_some_and(names_contest) {
             row.contest = row.places.remove("constituency");
         }
-        let is_meant = |contest: &&Contest| {
+        let is_selected = |contest: &&Contest| {
             let first = contest.first_round().and_then(|id| self.loaded.election.contest(id)).unwrap_or(contest);
-            is_second(contest) == wanted && row.contest.as_ref().is_none_or(|name| is_called(first, name))
+            is_second_round(contest) == wanted && row.contest.as_ref().is_none_or(|name| has_title(first, name))
         };
-        let mut meant: Vec<&Contest> = all.iter().filter(is_meant).collect();
+        let mut selected: Vec<&Contest> = all.iter().filter(is_selected).collect();
         // The lists of a Majilis have no constituencies.
-        if row.places.contains_key("constituency") && meant.iter().any(|contest| contest.constituencies.len() > 1) {
-            meant.retain(|contest| contest.constituencies.len() > 1);
+        if row.places.contains_key("constituency") && selected.iter().any(|contest| contest.constituencies.len() > 1) {
+            selected.retain(|contest| contest.constituencies.len() > 1);
         }
-        if meant.is_empty() {
+        if selected.is_empty() {
             let known =
-                quoted_names(all.iter().filter(|contest| !is_second(contest)).map(|contest| contest.id.as_str()));
-            return Err(refused(
+                quoted_names(all.iter().filter(|contest| !is_second_round(contest)).map(|contest| contest.id.as_str()));
+            return Err(option_error(
                 "--expect",
                 match row.contest.as_ref().filter(|name| !names_contest(name)) {
                     Some(name) => msg!("election-contest-unknown", name, known),
@@ -105,15 +107,20 @@ impl Editor<'_> {
                 },
             ));
         }
-        Ok(if are_places { vec![meant] } else { meant.into_iter().map(|contest| vec![contest]).collect() })
+        Ok(if contests_are_places {
+            vec![selected]
+        } else {
+            selected.into_iter().map(|contest| vec![contest]).collect()
+        })
     }
 
-    /// The places of a row, spelt as in the count. A station's region and constituency only serve to tell it from
-    /// others, so they are left out where the count has none.
+    /// Returns the places of `row`, spelt as in the count. A station's region and constituency only disambiguate it, so
+    /// they are omitted unless the count has several.
     fn places_of(row: &Row, spellings: &Spellings) -> Vec<(&'static str, Item)> {
         let is_used = |key: &str| key == "station" || spellings[key].len() > 1 || !row.places.contains_key("station");
-        let spelt = |(key, name): (&&'static str, &String)| {
-            // The regions of the Senate are its constituencies, and a table of regions has them for its stations.
+        let respell = |(key, name): (&&'static str, &String)| {
+            // The Senate's regions are its constituencies, and in a table of regions each region is counted as a
+            // station.
             let mut keys = [*key]
                 .into_iter()
                 .chain(PLACES.into_iter().filter(|_| spellings[key].len() < 2 && row.places.len() == 1));
@@ -121,20 +128,20 @@ impl Editor<'_> {
             let (key, name) = found.unwrap_or((key, name));
             (key, value(name))
         };
-        row.places.iter().filter(|(key, _)| is_used(key)).map(spelt).collect()
+        row.places.iter().filter(|(key, _)| is_used(key)).map(respell).collect()
     }
 }
 
-/// For each kind of place, the names that the count has, by the key under which spellings agree.
+/// The place names in the count, keyed by the kind of place and then by [`match_key`].
 type Spellings = BTreeMap<&'static str, BTreeMap<String, String>>;
 
 fn spellings(loaded: &Loaded) -> Spellings {
     let mut all = Spellings::from(PLACES.map(|key| (key, BTreeMap::new())));
-    for one in loaded.counts.iter().flat_map(|count| &count.stations) {
+    for station in loaded.counts.iter().flat_map(|count| &count.stations) {
         let names = [
-            one.region.as_ref().map(Id::as_str),
-            Some(one.constituency.as_str()),
-            one.station.as_str().rsplit('/').next(),
+            station.region.as_ref().map(Id::as_str),
+            Some(station.constituency.as_str()),
+            station.station.as_str().rsplit('/').next(),
         ];
         for (key, name) in PLACES.into_iter().zip(names) {
             all.entry(key).or_default().extend(name.map(|name| (match_key(name), name.to_owned())));
@@ -143,7 +150,7 @@ fn spellings(loaded: &Loaded) -> Spellings {
     all
 }
 
-/// The contests and the place that an `[[expect]]` is about.
+/// Returns the contests and the place that an `[[expect]]` is about.
 fn subject(entry: &Table) -> Vec<Option<String>> {
     ["contest"].into_iter().chain(PLACES).map(|key| Some(entry.get(key)?.to_string().trim().to_owned())).collect()
 }

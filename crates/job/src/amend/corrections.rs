@@ -1,23 +1,25 @@
-//! Adds a table of `--corrections`, as an office saves it, to the election's own table, which only ever grows.
+//! Appends the rows of a user's `--corrections` table to the election's append-only corrections table.
 
 use std::path::Path;
 
-use crate::history::in_memory_file;
-use crate::names::{match_key, quoted_names};
-use crate::side_tables::SideTable;
 use saylau_i18n::message::{Message, msg};
 use saylau_ingest::import::{ImportError, Role, words};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_tally::count::Account;
-use saylau_tally::election::{Contest, Election as Model};
+use saylau_tally::election::{Contest, Election};
 use saylau_tally::finding::Code;
-use saylau_tally::text::{Id, Language, Text};
 use toml_edit::{Item, Table};
 
-use super::text::tables;
-use super::{Editor, is_second};
+use super::text::english_text;
+use super::{Editor, single};
+use crate::contests::{all_options, first_round_id, is_nationwide, is_second_round};
+use crate::error::bare_message;
+use crate::history::in_memory_file;
+use crate::names::{matches_name, names_match, quoted_names};
+use crate::setup::to_csv;
+use crate::side_tables::SideTable;
 
-/// The headers of each column. The election's own table has the first.
+/// The accepted headers for each column. The stored table uses the first.
 const HEADERS: [&[&str]; 9] = [
     &["date", "day", "дата", "дата решения", "күні", "күн"],
     &["author", "автор", "кто", "кем исправлено", "комиссия", "авторы", "кім"],
@@ -39,42 +41,43 @@ const CONSTITUENCY: usize = 8;
 /// One correction, with its cells in the order of [`HEADERS`].
 struct Row {
     cells: [String; 9],
-    /// Its index among the rows of its table.
-    at: usize,
+    /// The index of the row in its table.
+    index: usize,
 }
 
 impl Row {
-    /// Whether this repeats a correction that was made, perhaps while the election had only one contest.
-    fn repeats(&self, made: &Self) -> bool {
-        let mut cells = self.cells.iter().zip(&made.cells).enumerate();
-        cells.all(|(column, (own, other))| own == other || (column == CONTEST && own.is_empty()))
+    /// Returns `true` if this row duplicates `stored`. An empty contest matches any, because the row may date from when
+    /// the election had only one contest.
+    fn duplicates(&self, stored: &Self) -> bool {
+        let mut cells = self.cells.iter().zip(&stored.cells).enumerate();
+        cells.all(|(column, (cell, other))| cell == other || (column == CONTEST && cell.is_empty()))
     }
 }
 
-/// Whether an `[[assumption]]` says that a total row differs from the sum of the others. Folders store only its text.
-fn is_about_wrong_total(assumption: &Table) -> bool {
-    let english = assumption.get("text").and_then(|text| text.get("en")?.as_str()).unwrap_or_default();
+/// Returns `true` if an `[[assumption]]` says that a total row differs from the sum of the other rows. This matches on
+/// the text, because folders store nothing else.
+fn is_wrong_total_assumption(assumption: &Table) -> bool {
     [", and the places make ", " is called a total and isn't the sum of the others"]
         .iter()
-        .any(|phrase| english.contains(phrase))
+        .any(|phrase| english_text(assumption).contains(phrase))
 }
 
 impl Editor<'_> {
-    pub(super) fn enter_corrections(&mut self) -> Result<(), ImportError> {
+    pub(super) fn apply_corrections(&mut self) -> Result<(), ImportError> {
         let Some(path) = &self.request.decisions.corrections else { return Ok(()) };
-        let list = SideTable::read(path, self.request)?.without_signatures();
-        let mut new = rows(&list, &self.loaded()?.election)?;
+        let table = SideTable::read(path, self.request)?.without_signatures();
+        let mut new = parse_rows(&table, &self.loaded()?.election)?;
         let name = self.corrections_name(&path.with_extension("csv"))?;
-        let made = self.corrections_in(&name)?;
-        for made in &made {
-            if let Some(at) = new.iter().position(|row| row.repeats(made)) {
-                new.remove(at);
+        let stored = self.corrections_in(&name)?;
+        for stored in &stored {
+            if let Some(index) = new.iter().position(|row| row.duplicates(stored)) {
+                new.remove(index);
             }
         }
         if new.is_empty() {
             return Ok(());
         }
-        ensure_contests(&list, &new, &self.loaded.election)?;
+        check_contests(&table, &new, &self.loaded.election)?;
         let has_wrong_total = self.has_wrong_total();
         let mut cells = self
             .loaded
@@ -83,22 +86,22 @@ impl Editor<'_> {
             .filter(|finding| finding.lacks_figures())
             .filter_map(|finding| finding.text("cell"));
         let corrects_cell = cells.any(|cell| new.iter().any(|row| row.cells[OLD] == cell));
-        let own = self.put_corrections(&name, &made.iter().chain(&new).collect::<Vec<_>>())?;
+        let section = self.write_corrections(&name, &stored.iter().chain(&new).collect::<Vec<_>>())?;
         if has_wrong_total {
-            own["settle_totals"] = toml_edit::value(true);
+            section["settle_totals"] = toml_edit::value(true);
         }
         if corrects_cell {
-            own["unreadable_cells"] = toml_edit::value(true);
+            section["unreadable_cells"] = toml_edit::value(true);
         }
         self.count_corrected().map_err(|error| {
-            let row = error.line().and_then(|line| new.get(line.checked_sub(made.len() + 2)?));
+            let row = error.line().and_then(|line| new.get(line.checked_sub(stored.len() + 2)?));
             match row.filter(|_| error.file() == name) {
-                Some(row) => said_of(&list, row, &error).into(),
+                Some(row) => map_to_user_row(&table, row, &error).into(),
                 None => ImportError::from(error),
             }
         })?;
         if has_wrong_total && !self.has_wrong_total() {
-            tables(self.text_mut()?.root(), "assumption").retain(|table| !is_about_wrong_total(table));
+            self.text_mut()?.tables("assumption").retain(|table| !is_wrong_total_assumption(table));
         }
         Ok(())
     }
@@ -110,21 +113,22 @@ impl Editor<'_> {
         }
         let name = self.corrections_name(Path::new("corrections.csv"))?;
         let mut all = self.corrections_in(&name)?;
-        all.extend(rows.into_iter().map(|cells| Row { cells, at: 0 }));
-        self.put_corrections(&name, &all.iter().collect::<Vec<_>>()).map(drop)
+        all.extend(rows.into_iter().map(|cells| Row { cells, index: 0 }));
+        self.write_corrections(&name, &all.iter().collect::<Vec<_>>()).map(drop)
     }
 
-    /// Returns the name of the election's table of corrections, or a free name like that of `path`.
+    /// Returns the file name of the election's corrections table, or an unused name based on `path` if there is no such
+    /// table yet.
     fn corrections_name(&mut self, path: &Path) -> Result<String, ImportError> {
         let named = self.text_mut()?.root().get("corrections").and_then(|table| table.get("file")?.as_str());
         let named = named.map(str::to_owned);
-        Ok(named.unwrap_or_else(|| self.free_name(path)))
+        Ok(named.unwrap_or_else(|| self.unused_file_name(path)))
     }
 
     /// Replaces the election's table of corrections, and returns the `[corrections]` that names it.
-    fn put_corrections(&mut self, name: &str, rows: &[&Row]) -> Result<&mut Item, ImportError> {
+    fn write_corrections(&mut self, name: &str, rows: &[&Row]) -> Result<&mut Item, ImportError> {
         self.plan.files.retain(|(_, other)| other != name);
-        self.plan.files.push(in_memory_file(name, table(rows)));
+        self.plan.files.push(in_memory_file(name, format_table(rows)));
         Ok(self.text_mut()?.root().entry("corrections").or_insert(Item::Table(Table::from_iter([("file", name)]))))
     }
 
@@ -132,22 +136,22 @@ impl Editor<'_> {
         self.loaded.findings.iter().any(|finding| finding.code == Code::TotalNotOfRows)
     }
 
-    /// The corrections that the election has in its table of this name.
+    /// Returns the corrections stored in the election's file called `name`.
     fn corrections_in(&self, name: &str) -> Result<Vec<Row>, ImportError> {
         let mut annulled = self.loaded.election.contests.iter().flat_map(Contest::annulled_stations);
-        let has_any = self.loaded.corrections.as_ref().is_some_and(|made| !made.is_empty())
+        let has_any = self.loaded.corrections.as_ref().is_some_and(|stored| !stored.is_empty())
             || annulled.any(|station| !station.corrections.is_empty());
-        let own = self.plan.files.iter().find(|(_, other)| has_any && other == name);
-        let Some((path, _)) = own else { return Ok(Vec::new()) };
-        Ok(rows(&SideTable::read_as(path, None)?, &self.loaded.election)?)
+        let file = self.plan.files.iter().find(|(_, other)| has_any && other == name);
+        let Some((path, _)) = file else { return Ok(Vec::new()) };
+        Ok(parse_rows(&SideTable::read_as(path, None)?, &self.loaded.election)?)
     }
 }
 
-/// The rows of a table, with days, contests and accounts as the election's own table writes them.
-fn rows(list: &SideTable, election: &Model) -> Result<Vec<Row>, Error> {
-    let columns = columns(list)?;
-    let are_rounds = columns[CONTEST].is_some_and(|at| words::has(&list.rows[0][at], "round-word"));
-    let row = |(at, written): (usize, &Vec<String>)| {
+/// Parses the rows of a table, normalising dates, contests and accounts to their stored form.
+fn parse_rows(table: &SideTable, election: &Election) -> Result<Vec<Row>, Error> {
+    let columns = find_columns(table)?;
+    let are_rounds = columns[CONTEST].is_some_and(|index| words::has(table.header(index), "round-word"));
+    let row = |(index, written): (usize, &Vec<String>)| {
         let mut cells = columns.map(|column| column.map_or_default(|column| written[column].clone()));
         // With slashes, the month may come first.
         let day = words::days(&cells[DATE]).first().copied().filter(|_| !cells[DATE].contains('/'));
@@ -155,10 +159,10 @@ fn rows(list: &SideTable, election: &Model) -> Result<Vec<Row>, Error> {
             cells[DATE] = day.to_string();
         }
         let is_option = election.contests.iter().any(|contest| has_option(contest, &cells[FIGURE]));
-        if let Some(account) = account(&cells[FIGURE]).filter(|_| !is_option) {
+        if let Some(account) = parse_account(&cells[FIGURE]).filter(|_| !is_option) {
             account.name().clone_into(&mut cells[FIGURE]);
         }
-        if let Some(contest) = contest(&cells, election, is_option, are_rounds) {
+        if let Some(contest) = find_contest(&cells, election, is_option, are_rounds) {
             cells[CONTEST] = contest.id.to_string();
             if is_constituency(contest, &cells[CONSTITUENCY]) {
                 cells[CONSTITUENCY].clear();
@@ -167,13 +171,13 @@ fn rows(list: &SideTable, election: &Model) -> Result<Vec<Row>, Error> {
             // A contest may be called 1 or 2.
             cells[CONTEST].clear();
         }
-        Row { cells, at }
+        Row { cells, index }
     };
-    Ok(list.rows.iter().enumerate().skip(1).map(row).collect())
+    Ok(table.rows.iter().enumerate().skip(1).map(row).collect())
 }
 
-/// The line of a protocol that a cell names.
-fn account(cell: &str) -> Option<Account> {
+/// Returns the protocol account that `cell` names.
+fn parse_account(cell: &str) -> Option<Account> {
     Account::from_name(cell).or(match words::header_role(cell) {
         Some(Role::Account(account)) => Some(account),
         _ if ["недействительн", "жарамсыз"].iter().any(|stem| cell.to_lowercase().starts_with(stem)) => {
@@ -184,77 +188,75 @@ fn account(cell: &str) -> Option<Account> {
 }
 
 fn has_option(contest: &Contest, cell: &str) -> bool {
-    contest.constituencies.iter().flat_map(|paper| &paper.options).any(|one| is_called(&one.id, &one.name, cell))
+    all_options(contest).any(|option| matches_name(&option.id, &option.name, cell))
 }
 
-/// Under a rule of one's own, each constituency of a table is a contest.
+/// Returns `true` if `cell` names `contest` as a constituency. Under a custom rule, each constituency of a table is a
+/// separate contest.
 fn is_constituency(contest: &Contest, cell: &str) -> bool {
-    contest.constituency(&Id::nation()).is_some()
-        && match_key(contest.first_round().unwrap_or(&contest.id).as_str()) == match_key(cell)
+    is_nationwide(contest) && names_match(first_round_id(contest).as_str(), cell)
 }
 
-/// Where the table has each of [`HEADERS`].
-fn columns(list: &SideTable) -> Result<[Option<usize>; 9], Error> {
+/// Returns the index of the column for each entry of [`HEADERS`].
+fn find_columns(table: &SideTable) -> Result<[Option<usize>; 9], Error> {
     let help = msg!("hint-correction-columns");
-    let wrong = |kind, why| list.at_row(0, kind, why).help(help.clone());
-    let is_one_of =
-        |at: usize, names: &[&str]| names.iter().any(|name| match_key(name) == match_key(&list.rows[0][at]));
-    let columns = HEADERS.map(|names| list.columns().find(|at| is_one_of(*at, names)));
-    let is_filled = |at: &usize| list.rows.iter().any(|row| !row[*at].is_empty());
-    if let Some(at) = list.columns().filter(is_filled).find(|at| !columns.contains(&Some(*at))) {
-        return Err(wrong(ErrorKind::Setting, msg!("correction-column-unknown", header = list.rows[0][at])));
+    let header_error = |kind, reason| table.row_error(0, kind, reason).help(help.clone());
+    let is_one_of = |index: usize, names: &[&str]| names.iter().any(|name| names_match(name, table.header(index)));
+    let columns = HEADERS.map(|names| table.columns().find(|index| is_one_of(*index, names)));
+    let is_filled = |index: &usize| table.rows.iter().any(|row| !row[*index].is_empty());
+    if let Some(index) = table.columns().filter(is_filled).find(|index| !columns.contains(&Some(*index))) {
+        return Err(header_error(ErrorKind::Setting, msg!("correction-column-unknown", header = table.rows[0][index])));
     }
-    match (0..HEADERS.len()).find(|at| columns[*at].is_none() && ![CONTEST, STATION, CONSTITUENCY].contains(at)) {
-        Some(at) => Err(wrong(ErrorKind::ColumnMissing, msg!("correction-column-missing", header = HEADERS[at][0]))),
+    match (0..HEADERS.len())
+        .find(|index| columns[*index].is_none() && ![CONTEST, STATION, CONSTITUENCY].contains(index))
+    {
+        Some(index) => {
+            Err(header_error(ErrorKind::ColumnMissing, msg!("correction-column-missing", header = HEADERS[index][0])))
+        }
         None => Ok(columns),
     }
 }
 
-pub(super) fn is_called(id: &Id, name: &Text, cell: &str) -> bool {
-    id.as_str() == cell || Language::ALL.iter().any(|language| match_key(name.get(*language)) == match_key(cell))
-}
-
-/// The one contest that a row can mean: by its identifier, its title or its round, by the constituency, and by
-/// the figure if that `is_option`.
-fn contest<'e>(cells: &[String; 9], election: &'e Model, is_option: bool, are_rounds: bool) -> Option<&'e Contest> {
+/// Finds the only contest that matches a row's contest (an ID, title or round), its constituency and, if `is_option`,
+/// its figure.
+fn find_contest<'e>(
+    cells: &[String; 9],
+    election: &'e Election,
+    is_option: bool,
+    are_rounds: bool,
+) -> Option<&'e Contest> {
     let (cell, place) = (&cells[CONTEST], &cells[CONSTITUENCY]);
-    let mut meant = election.contests.iter().filter(|contest| {
-        let round = if is_second(contest) { "2" } else { "1" };
-        (cell.is_empty() || cell == round || (!are_rounds && is_called(&contest.id, &contest.title, cell)))
+    let matching = election.contests.iter().filter(|contest| {
+        let round = if is_second_round(contest) { "2" } else { "1" };
+        (cell.is_empty() || cell == round || (!are_rounds && matches_name(&contest.id, &contest.title, cell)))
             && (!is_option || has_option(contest, &cells[FIGURE]))
             && (place.is_empty()
                 || is_constituency(contest, place)
-                || contest.constituencies.iter().any(|one| one.id.as_str() == place))
+                || contest.constituencies.iter().any(|paper| paper.id.as_str() == place))
     });
     let exact = election.contests.iter().find(|contest| !are_rounds && contest.id.as_str() == cell);
-    // With one contest, the count says best what else is wrong with the row.
+    // If there is only one contest, use it: the count reports the row's other errors more precisely.
     let only = election.contests.first().filter(|_| cell.is_empty() && election.contests.len() == 1);
-    exact.or(only).or_else(|| meant.next().filter(|_| meant.next().is_none()))
+    exact.or(only).or_else(|| single(matching))
 }
 
-fn ensure_contests(list: &SideTable, rows: &[Row], election: &Model) -> Result<(), Error> {
+fn check_contests(table: &SideTable, rows: &[Row], election: &Election) -> Result<(), Error> {
     let ids = || election.contests.iter().map(|contest| contest.id.as_str());
     let Some(row) = rows.iter().find(|row| ids().all(|id| id != row.cells[CONTEST])) else { return Ok(()) };
-    let error = list.at_row(row.at, ErrorKind::Setting, msg!("correction-contest-ambiguous"));
+    let error = table.row_error(row.index, ErrorKind::Setting, msg!("correction-contest-ambiguous"));
     Err(error.help(msg!("hint-contest-column", contests = quoted_names(ids()))))
 }
 
-/// The text of the election's own table.
-fn table(rows: &[&Row]) -> Vec<u8> {
+/// Formats `rows` as the stored corrections table.
+fn format_table(rows: &[&Row]) -> Vec<u8> {
     let width = CONSTITUENCY + usize::from(rows.iter().any(|row| !row.cells[CONSTITUENCY].is_empty()));
-    let mut writer = csv::Writer::from_writer(Vec::new());
-    // Writing to memory cannot fail.
-    let _ = writer.write_record(HEADERS[..width].iter().map(|names| names[0]));
-    for row in rows {
-        let _ = writer.write_record(&row.cells[..width]);
-    }
-    writer.into_inner().unwrap_or_default()
+    let header = HEADERS.map(|names| names[0]);
+    to_csv(&header[..width], rows.iter().map(|row| &row.cells[..width])).into_bytes()
 }
 
-/// An error about the election's own table, said of the row that the user wrote.
-fn said_of(list: &SideTable, row: &Row, error: &Error) -> Error {
-    let why = Message::in_each_language(|language| error.message_in(language).to_owned());
+/// Maps an error in the stored table back to the row that the user wrote.
+fn map_to_user_row(table: &SideTable, row: &Row, error: &Error) -> Error {
     let help = Message::in_each_language(|language| error.help_in(language).unwrap_or_default().to_owned());
-    let moved = list.at_row(row.at, error.kind(), why);
-    if error.help_text().is_some() { moved.help(help) } else { moved }
+    let mapped = table.row_error(row.index, error.kind(), bare_message(error));
+    if error.help_text().is_some() { mapped.help(help) } else { mapped }
 }

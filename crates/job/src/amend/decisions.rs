@@ -1,18 +1,19 @@
 //! Records the commission's decisions: lots drawn, rulings given and findings accepted.
 
-use crate::names::{match_key, quoted_names, visible};
-use crate::request::{Decisions, Purpose, refused};
 use saylau_i18n::message::{Message, msg};
 use saylau_i18n::shell::shell_word;
 use saylau_ingest::import::ImportError;
-use saylau_tally::election::Election as Model;
+use saylau_tally::election::Election;
 use saylau_tally::law::{self, ContestResult, open_questions};
 use saylau_tally::outcome::{DecisionKind, RecordedDecision};
 use saylau_tally::text::{Id, Language, Text};
 use toml_edit::{Array, Item, Table, value};
 
-use super::text::{day, tables};
-use super::{Editor, is_second};
+use super::Editor;
+use super::text::day;
+use crate::contests::is_second_round;
+use crate::names::{names_match, quoted_names, visible};
+use crate::request::{Decisions, Purpose, option_error};
 
 /// One `--lot` or `--ruling`.
 #[derive(Clone, Copy)]
@@ -22,22 +23,22 @@ struct Answer<'a> {
 }
 
 impl Answer<'_> {
-    fn refused(self, why: Message) -> ImportError {
+    fn error(self, reason: Message) -> ImportError {
         let option = if self.by == DecisionKind::Lot { "--lot" } else { "--ruling" };
-        refused(&format!("{option} {}", shell_word(self.chosen)), why)
+        option_error(&format!("{option} {}", shell_word(self.chosen)), reason)
     }
 
-    /// Finds the id in `among`, of a ballot option or an interpretation of the law, that this answer names. An exact
+    /// Finds the ID in `among`, of a ballot option or an interpretation of the law, that this answer names. An exact
     /// match is preferred to a similar spelling.
-    fn find_in<'i>(self, among: &'i [Id], election: &Model) -> Option<&'i Id> {
-        let is_exact = |id: &&Id| id.as_str() == self.chosen || option_name(id, election) == self.chosen;
-        let is_alike = |id: &&Id| match_key(option_name(id, election)) == match_key(self.chosen);
+    fn find_in<'i>(self, among: &'i [Id], election: &Election) -> Option<&'i Id> {
+        let is_exact = |id: &&Id| id.as_str() == self.chosen || choice_name(id, election) == self.chosen;
+        let is_alike = |id: &&Id| names_match(choice_name(id, election), self.chosen);
         among.iter().find(is_exact).or_else(|| among.iter().find(is_alike))
     }
 }
 
-/// The display name of a ballot option, or the id itself for an interpretation of the law, which has no name.
-fn option_name<'e>(id: &'e Id, election: &'e Model) -> &'e str {
+/// Returns the display name of a ballot option, or the ID itself for an interpretation of the law, which has no name.
+fn choice_name<'e>(id: &'e Id, election: &'e Election) -> &'e str {
     let mut constituencies = election.contests.iter().flat_map(|contest| &contest.constituencies);
     let option = constituencies.find_map(|constituency| constituency.option(id));
     option.map_or(id.as_str(), |option| option.name.get(Language::English))
@@ -46,34 +47,37 @@ fn option_name<'e>(id: &'e Id, election: &'e Model) -> &'e str {
 impl Editor<'_> {
     /// Applies each `--lot` and `--ruling` to the open question that it answers. If that leads to a runoff, completes
     /// the runoff's ballot paper too.
-    pub(super) fn enter_decisions(&mut self) -> Result<(), ImportError> {
+    pub(super) fn apply_decisions(&mut self) -> Result<(), ImportError> {
         let Decisions { lots, rulings, .. } = self.request.decisions;
-        let of = |by| move |chosen| Answer { by, chosen: String::as_str(chosen) };
-        let mut answers: Vec<Answer> =
-            lots.iter().map(of(DecisionKind::Lot)).chain(rulings.iter().map(of(DecisionKind::Ruling))).collect();
-        let has_runoff = self.loaded()?.election.contests.iter().any(is_second);
+        let to_answer = |by| move |chosen| Answer { by, chosen: String::as_str(chosen) };
+        let mut answers: Vec<Answer> = lots
+            .iter()
+            .map(to_answer(DecisionKind::Lot))
+            .chain(rulings.iter().map(to_answer(DecisionKind::Ruling)))
+            .collect();
+        let has_runoff = self.loaded()?.election.contests.iter().any(is_second_round);
         let mut stored = self.loaded.decisions.clone();
         while has_runoff || !answers.is_empty() {
-            let results = match self.decided()? {
+            let results = match self.decide()? {
                 Ok(results) => results,
                 Err(law::Error::PairDiffers { contest, constituency, expected, found }) => {
-                    self.complete_pair(&contest, &constituency, &expected, &found)?;
+                    self.complete_runoff_pair(&contest, &constituency, &expected, &found)?;
                     continue;
                 }
-                // The error is reported later, by the caller that determines the outcome.
+                // The caller that determines the outcome reports this error later.
                 Err(_) => break,
             };
             let Some(&answer) = answers.first() else { break };
             let election = &self.loaded()?.election;
-            let asked =
+            let open =
                 open_questions(&results).find(|(.., question)| answer.find_in(&question.among, election).is_some());
-            let Some((contest, constituency, question)) = asked else {
+            let Some((contest, constituency, question)) = open else {
                 // When a command is repeated, its decisions are already stored in the folder.
-                let is_it = |id: &Id| answer.find_in(std::slice::from_ref(id), election).is_some();
+                let is_chosen = |id: &Id| answer.find_in(std::slice::from_ref(id), election).is_some();
                 let chosen =
-                    stored.iter_mut().map(|decision| &mut decision.chosen).find(|chosen| chosen.iter().any(is_it));
-                let Some(chosen) = chosen else { return Err(unmatched_answer(answer, &results, election)) };
-                chosen.retain(|id| !is_it(id));
+                    stored.iter_mut().map(|decision| &mut decision.chosen).find(|chosen| chosen.iter().any(is_chosen));
+                let Some(chosen) = chosen else { return Err(unmatched_answer_error(answer, &results, election)) };
+                chosen.retain(|id| !is_chosen(id));
                 answers.remove(0);
                 continue;
             };
@@ -85,9 +89,9 @@ impl Editor<'_> {
                 id.is_none()
             });
             if (chosen.len() as u64) < question.choose {
-                let tied = quoted_names(question.among.iter().map(|id| option_name(id, election)));
-                let why = msg!("lot-count-mismatch", count = question.choose, tied);
-                return Err(answer.refused(why));
+                let tied = quoted_names(question.among.iter().map(|id| choice_name(id, election)));
+                let reason = msg!("lot-count-mismatch", count = question.choose, tied);
+                return Err(answer.error(reason));
             }
             let (contest, constituency, among) = (contest.clone(), constituency.clone(), question.among.clone());
             let (author, date) = (self.request.decisions.author.as_deref().map(Text::same), self.request.decisions.day);
@@ -108,7 +112,7 @@ impl Editor<'_> {
             ("by", value(if decision.by == DecisionKind::Lot { "lot" } else { "ruling" })),
         ]);
         table.extend(author_and_date(self.request.decisions));
-        tables(self.text_mut()?.root(), "decision").push(table);
+        self.text_mut()?.tables("decision").push(table);
         // No figure has changed, so a recount is needed only for an election that is saved: its record holds the digest
         // of the text.
         if self.request.purpose == Purpose::Outcome {
@@ -118,7 +122,7 @@ impl Editor<'_> {
         Ok(())
     }
 
-    pub(super) fn enter_acceptances(&mut self) -> Result<(), ImportError> {
+    pub(super) fn apply_acceptances(&mut self) -> Result<(), ImportError> {
         let Decisions { accepted, reason, .. } = self.request.decisions;
         for code in accepted {
             let loaded = self.loaded()?;
@@ -126,13 +130,13 @@ impl Editor<'_> {
                 continue;
             }
             if loaded.findings.iter().all(|finding| finding.code != *code) {
-                let why = msg!("accept-matches-nothing");
-                return Err(refused(&format!("--accept {}", shell_word(code)), why));
+                let message = msg!("accept-matches-nothing");
+                return Err(option_error(&format!("--accept {}", shell_word(code)), message));
             }
             let mut table = Table::from_iter([("code", value(code))]);
             table.extend(author_and_date(self.request.decisions));
             table.insert("reason", value(reason.as_deref().unwrap_or_default()));
-            tables(self.text_mut()?.root(), "acceptance").push(table);
+            self.text_mut()?.tables("acceptance").push(table);
         }
         Ok(())
     }
@@ -144,11 +148,11 @@ pub(super) fn author_and_date(decisions: &Decisions) -> impl Iterator<Item = (&'
     author.into_iter().chain(decisions.day.map(|date| ("date", day(date))))
 }
 
-/// The error for a `--lot` or `--ruling` that answers no open question.
-fn unmatched_answer(answer: Answer, results: &[ContestResult], election: &Model) -> ImportError {
-    answer.refused(match open_questions(results).next() {
+/// Returns the error for a `--lot` or `--ruling` that answers no open question.
+fn unmatched_answer_error(answer: Answer, results: &[ContestResult], election: &Election) -> ImportError {
+    answer.error(match open_questions(results).next() {
         Some((.., question)) => {
-            let tied: Vec<String> = question.among.iter().map(|id| visible(option_name(id, election))).collect();
+            let tied: Vec<String> = question.among.iter().map(|id| visible(choice_name(id, election))).collect();
             msg!("lot-names-nobody", names = tied.join("; "))
         }
         None => msg!("decision-unused"),

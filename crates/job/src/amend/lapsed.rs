@@ -1,13 +1,12 @@
-//! Ends the lots, rulings and acceptances whose ground a correction has removed. The result tells of each.
+//! Removes the lots, rulings and acceptances that a correction has made obsolete, and adds a notice about each to the
+//! result.
 
-use crate::plan::Plan;
-use crate::request::Request;
 use saylau_i18n::message::{Message, msg};
 use saylau_ingest::Loaded;
 use saylau_ingest::import::ImportError;
 use saylau_sources::error::Error;
 use saylau_tally::count::ContestCount;
-use saylau_tally::election::Election as Model;
+use saylau_tally::election::Election;
 use saylau_tally::finding::Finding;
 use saylau_tally::law::{keep_paths, standing_decisions};
 use saylau_tally::outcome::{DecisionKind, RecordedDecision};
@@ -15,15 +14,18 @@ use saylau_tally::text::Id;
 use toml_edit::Table;
 
 use super::Editor;
-use super::text::{ElectionText, name, tables, text_of};
+use super::text::{ElectionText, get_str, name};
+use crate::plan::Plan;
+use crate::request::Request;
 
-/// The `[[notice]]` of `election.toml` that takes the place of a decision whose question is no longer asked.
-pub fn lapse_warning(decision: &RecordedDecision, election: &Model) -> String {
+/// Returns the `[[notice]]` table that replaces a decision whose question no longer arises.
+pub fn lapse_warning(decision: &RecordedDecision, election: &Election) -> String {
     let contest = election.contest(&decision.contest);
     let paper = contest.and_then(|contest| contest.constituency(&decision.constituency));
     let names = |ids: &[Id]| {
         Message::in_each_language(|language| {
-            let name = |id| paper.and_then(|paper| paper.option(id)).map_or(id.as_str(), |one| one.name.get(language));
+            let name =
+                |id| paper.and_then(|paper| paper.option(id)).map_or(id.as_str(), |option| option.name.get(language));
             ids.iter().map(name).collect::<Vec<_>>().join(", ")
         })
     };
@@ -52,30 +54,32 @@ fn notice(text: &Message) -> String {
 }
 
 impl Editor<'_> {
-    /// Without corrections or new results, a decision that answers nothing is a mistake, and stays to be refused.
-    pub(super) fn end_lapsed_decisions(&mut self) -> Result<(), ImportError> {
+    /// Replaces obsolete decisions with notices. If no figures have changed, a decision that answers no question is a
+    /// mistake, so it is left in place to be reported as an error.
+    pub(super) fn remove_lapsed_decisions(&mut self) -> Result<(), ImportError> {
         let is_corrected = self.request.decisions.changes_figures()
             || self.plan.adds_votes
             || (self.plan.is_stored && self.request.paths.len() > 1);
-        let Some(edition) = self.edition().filter(|_| is_corrected) else {
+        if !is_corrected {
             return Ok(());
-        };
+        }
+        let edition = self.edition();
         let Loaded { election, counts, rankings, decisions, .. } = self.loaded()?;
-        let sums = counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>().ok();
-        let sums =
-            sums.and_then(|mut sums| keep_paths(election, &mut sums, rankings, decisions).is_ok().then_some(sums));
-        let Some(sums) = sums else { return Ok(()) };
+        let Ok(mut sums) = counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>() else { return Ok(()) };
+        if keep_paths(election, &mut sums, rankings, decisions).is_err() {
+            return Ok(());
+        }
         let standing = standing_decisions(election, &sums, decisions, edition);
         let lapsed = decisions.iter().enumerate().filter(|(_, decision)| !standing.contains(decision));
-        let lapsed: Vec<_> = lapsed.map(|(at, decision)| (at, lapse_warning(decision, election))).collect();
-        for (removed, (at, warning)) in lapsed.iter().enumerate() {
-            tables(self.text_mut()?.root(), "decision").remove(at - removed);
+        let lapsed: Vec<_> = lapsed.map(|(index, decision)| (index, lapse_warning(decision, election))).collect();
+        for (removed, (index, warning)) in lapsed.iter().enumerate() {
+            self.text_mut()?.tables("decision").remove(index - removed);
             self.text_mut()?.append(warning)?;
         }
         Ok(())
     }
 
-    /// Counts again after corrections were entered.
+    /// Recounts after corrections have been added.
     pub(super) fn count_corrected(&mut self) -> Result<(), Error> {
         let Err(error) = self.loaded() else { return Ok(()) };
         let Some(text) = self.text.take().filter(|_| !self.loaded.acceptances.is_empty()) else { return Err(error) };
@@ -86,24 +90,24 @@ impl Editor<'_> {
 }
 
 impl Plan {
-    /// Counts without the acceptances of findings that the corrections have mended.
+    /// Recounts after removing the acceptances of findings that the corrections have resolved.
     pub(super) fn count_corrected(&mut self, request: &Request) -> Result<Loaded, Error> {
-        if let Some(toml) = self.without_mended(request) {
+        if let Some(toml) = self.without_resolved_acceptances(request) {
             self.toml = toml;
         }
-        self.count_by(&self.toml, request)
+        self.count_with(&self.toml, request)
     }
 
-    fn without_mended(&self, request: &Request) -> Option<String> {
+    fn without_resolved_acceptances(&self, request: &Request) -> Option<String> {
         let mut text = ElectionText::parse(&self.toml).ok()?;
-        let accepted = std::mem::take(tables(text.root(), "acceptance"));
-        let findings = self.count_by(&text.to_string(), request).ok()?.findings;
+        let accepted = std::mem::take(text.tables("acceptance"));
+        let findings = self.count_with(&text.to_string(), request).ok()?.findings;
         let mut notices = String::new();
         for acceptance in accepted {
             if findings.iter().any(|finding| covers(&acceptance, finding)) {
-                tables(text.root(), "acceptance").push(acceptance);
+                text.tables("acceptance").push(acceptance);
             } else {
-                let about = ["code", "station"].into_iter().filter_map(|key| text_of(&acceptance, key));
+                let about = ["code", "station"].into_iter().filter_map(|key| get_str(&acceptance, key));
                 let about = about.collect::<Vec<_>>().join(", ");
                 let warning = msg!("acceptance-obsolete", about);
                 notices += &notice(&warning);
@@ -114,8 +118,9 @@ impl Plan {
 }
 
 fn covers(acceptance: &Table, finding: &Finding) -> bool {
-    let fits = |key, id: Option<&Id>| text_of(acceptance, key).is_none_or(|own| Some(own) == id.map(Id::as_str));
-    text_of(acceptance, "code") == Some(&finding.code)
-        && fits("contest", finding.contest.as_ref())
-        && fits("station", finding.station.as_ref())
+    let matches =
+        |key, id: Option<&Id>| get_str(acceptance, key).is_none_or(|stated| Some(stated) == id.map(Id::as_str));
+    get_str(acceptance, "code") == Some(&finding.code)
+        && matches("contest", finding.contest.as_ref())
+        && matches("station", finding.station.as_ref())
 }

@@ -1,7 +1,5 @@
 //! Applies `--others`, `--threshold-in` and `--list-threshold`.
 
-use crate::names::match_key;
-use crate::request::{law_format, refused};
 use saylau_i18n::message::{Message, msg};
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{Argument, ImportError, words};
@@ -15,24 +13,27 @@ use saylau_tally::{ListSettings, Threshold, ThresholdIn};
 use toml_edit::{InlineTable, Item, Table, value};
 
 use super::Editor;
-use super::candidates::name;
-use super::text::{ElectionText, inner, push_unique, section, serialized};
+use super::text::{ElectionText, get_table_mut, push_unique, section, serialized};
+use crate::contests::{all_options, option_name};
+use crate::names::names_match;
+use crate::request::{law_format, option_error};
 
 impl Editor<'_> {
-    /// Applies `--others` to the first rounds, or to the `runoffs`, that have the name. A first round must have it.
-    pub(super) fn enter_others(&mut self, runoffs: bool) -> Result<(), ImportError> {
-        for given in &self.request.hints.others {
-            let mut contests = self.contests()?;
-            contests.retain(|contest| contest.first_round().is_some() == runoffs);
-            let meant = |contest| Some(contest).zip(find(contest, given).or_else(|| write_ins(contest, given)));
-            let found: Vec<_> = contests.iter().filter_map(meant).collect();
+    /// Applies `--others` to the first rounds or, if `runoffs` is set, to the runoffs that have the name. It is an
+    /// error if no first round has it.
+    pub(super) fn apply_others(&mut self, runoffs: bool) -> Result<(), ImportError> {
+        for given in &self.request.details.others {
+            let contests = self.contests_where(|contest| contest.first_round().is_some() == runoffs)?;
+            let with_option =
+                |contest| Some(contest).zip(find_option(contest, given).or_else(|| write_in_option(contest, given)));
+            let found: Vec<_> = contests.iter().filter_map(with_option).collect();
             if found.is_empty() && !runoffs {
-                return Err(unknown(&Argument::new("others", given), given, &contests));
+                return Err(unknown_name_error(&Argument::new("others", given), given, &contests));
             }
-            // An option that `others` has renamed is in the text already.
+            // An option that `others` has renamed is already listed in the text.
             for (contest, option) in found {
-                if !contest.lists.other_names().any(|other| other == name(option)) {
-                    push_unique(self.text_mut()?.contest(&contest.id), "others", name(option));
+                if !contest.lists.other_names().any(|other| other == option_name(option)) {
+                    push_unique(self.text_mut()?.contest(&contest.id), "others", option_name(option));
                 }
             }
         }
@@ -40,28 +41,28 @@ impl Editor<'_> {
     }
 
     /// Applies `--threshold-in` and `--list-threshold` to the contests of lists under a custom rule.
-    pub(super) fn enter_thresholds(&mut self) -> Result<(), ImportError> {
-        let hints = &self.request.hints;
-        if hints.threshold_in.is_none() && hints.list_thresholds.is_empty() {
+    pub(super) fn apply_thresholds(&mut self) -> Result<(), ImportError> {
+        let details = &self.request.details;
+        if details.threshold_in.is_none() && details.list_thresholds.is_empty() {
             return Ok(());
         }
-        let mut contests = self.contests()?;
-        contests.retain(|contest| matches!(contest.kind, ContestKind::Custom(CustomRule::PartyList { .. })));
+        let contests =
+            self.contests_where(|contest| matches!(contest.kind, ContestKind::Custom(CustomRule::PartyList { .. })))?;
         if contests.is_empty() {
-            let option = if hints.threshold_in.is_some() { "--threshold-in" } else { "--list-threshold" };
-            return Err(refused(option, msg!("requires-party-list-rule")));
+            let option = if details.threshold_in.is_some() { "--threshold-in" } else { "--list-threshold" };
+            return Err(option_error(option, msg!("requires-party-list-rule")));
         }
-        for (contest, threshold_in) in contests.iter().filter_map(|contest| Some(contest).zip(hints.threshold_in)) {
+        for (contest, threshold_in) in contests.iter().filter_map(|contest| Some(contest).zip(details.threshold_in)) {
             set_threshold_in(self.text_mut()?.contest(&contest.id), threshold_in);
         }
-        for (given, share) in &hints.list_thresholds {
+        for (given, share) in &details.list_thresholds {
             let list = |contest: &Contest| {
-                let list = find(contest, given).filter(|list| list.role == Role::Contender)?;
-                Some((contest.id.clone(), name(list).to_owned()))
+                let list = find_option(contest, given).filter(|list| list.role == Role::Contender)?;
+                Some((contest.id.clone(), option_name(list).to_owned()))
             };
             let found: Vec<_> = contests.iter().filter_map(list).collect();
             if found.is_empty() {
-                return Err(unknown(
+                return Err(unknown_name_error(
                     &Argument::new("list-threshold", format!("{given}={}", threshold::format(*share))),
                     given,
                     &contests,
@@ -75,35 +76,34 @@ impl Editor<'_> {
     }
 }
 
-/// The candidate or list that has this name or identifier, or else this name in another case or spacing.
-fn find<'c>(contest: &'c Contest, given: &str) -> Option<&'c BallotOption> {
-    let options = || {
-        let all = contest.constituencies.iter().flat_map(|paper| &paper.options);
-        all.filter(|option| matches!(option.role, Role::Contender | Role::WriteIn))
-    };
+/// Finds a candidate or list by name or ID, falling back to a match that ignores case and spacing.
+fn find_option<'c>(contest: &'c Contest, given: &str) -> Option<&'c BallotOption> {
+    let options = || all_options(contest).filter(|option| matches!(option.role, Role::Contender | Role::WriteIn));
     options()
         .find(|option| option.is_called(given))
-        .or_else(|| options().find(|option| match_key(name(option)) == match_key(given)))
+        .or_else(|| options().find(|option| names_match(option_name(option), given)))
 }
 
-/// The option for write-ins, if `given` is one of the labels that a reader of ballots counts under it.
-fn write_ins<'c>(contest: &'c Contest, given: &str) -> Option<&'c BallotOption> {
-    let mut options = contest.constituencies.iter().flat_map(|paper| &paper.options);
-    options.find(|option| option.role == Role::WriteIn).filter(|_| words::option_role(given) == Role::WriteIn)
+/// Returns the write-in option if `given` is one of the labels that ballot readers count as a write-in.
+fn write_in_option<'c>(contest: &'c Contest, given: &str) -> Option<&'c BallotOption> {
+    all_options(contest)
+        .find(|option| option.role == Role::WriteIn)
+        .filter(|_| words::option_role(given) == Role::WriteIn)
 }
 
-fn unknown(argument: &Argument, given: &str, contests: &[Contest]) -> ImportError {
-    let options = contests.iter().flat_map(|contest| &contest.constituencies).flat_map(|paper| &paper.options);
-    let meant: Message = did_you_mean(given, options.filter(|option| option.role == Role::Contender).map(name));
-    refused(&argument.to_string(), msg!("name-matches-no-option", meant))
+fn unknown_name_error(argument: &Argument, given: &str, contests: &[Contest]) -> ImportError {
+    let options = contests.iter().flat_map(all_options);
+    let meant: Message = did_you_mean(given, options.filter(|option| option.role == Role::Contender).map(option_name));
+    option_error(&argument.to_string(), msg!("name-matches-no-option", meant))
 }
 
 fn set_threshold_in(contest: &mut Table, threshold_in: ThresholdIn) {
-    inner(contest, "rule").and_then(|rule| rule.insert("threshold_in", value(threshold_in.name())));
+    get_table_mut(contest, "rule").and_then(|rule| rule.insert("threshold_in", value(threshold_in.name())));
 }
 
 fn set_threshold(contest: &mut Table, list: &str, share: Threshold) {
-    let all = inner(contest, "rule").map(|rule| rule.entry("list_threshold").or_insert(value(InlineTable::new())));
+    let all =
+        get_table_mut(contest, "rule").map(|rule| rule.entry("list_threshold").or_insert(value(InlineTable::new())));
     if let (Some(all), Some(threshold)) =
         (all.and_then(Item::as_table_like_mut), serialized(&ThresholdFormat::from(share)))
     {
@@ -125,12 +125,13 @@ impl ElectionText {
     }
 }
 
-/// Returns the text of an `election.toml` with the law of `loaded`, and the list settings of the same contests in it.
+/// Copies the law and each contest's list settings from `loaded` into the text of an `election.toml`, and returns the
+/// new text.
 ///
 /// # Errors
 ///
 /// Returns an error if `toml` is not valid TOML.
-pub fn with_settings_of(toml: &str, loaded: &Loaded) -> Result<String, ImportError> {
+pub fn copy_settings(toml: &str, loaded: &Loaded) -> Result<String, ImportError> {
     let mut text = ElectionText::parse(toml)?;
     text.append(&section(|manifest| {
         manifest.law = law_format(loaded.election.named_edition(), loaded.election.quorum());

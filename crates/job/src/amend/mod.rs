@@ -1,22 +1,22 @@
 //! Edits `election.toml` to add what the user supplies besides the votes: numbers of voters, facts about the
 //! candidates, a runoff, drawn lots.
 //!
-//! This works alike for a fresh draft, from ballots or from totals, and for an election stored in a folder. Each step
-//! inspects the count, edits the text, and has the engine recount.
+//! The same steps apply to a new draft, whether from ballots or totals, and to a stored election. Each step inspects
+//! the count, edits the text and triggers a recount.
 
 mod annulments;
 mod candidates;
-mod completes;
 mod controls;
 mod corrections;
 mod decisions;
-mod joined;
 pub(crate) mod lapsed;
 mod late;
 pub(crate) mod list_settings;
 mod lists;
 pub(crate) mod lower_commissions;
+mod merge;
 mod part;
+mod repeat_election;
 mod repeat_voting;
 mod runoff;
 pub(crate) mod text;
@@ -32,7 +32,7 @@ use saylau_manifest::manifest::unspanned;
 use saylau_sources::error::Error;
 use saylau_sources::input::InputPath;
 use saylau_tally::count::ContestCount;
-use saylau_tally::election::{Contest, ContestKind, Round};
+use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::finding::{Code, Severity};
 use saylau_tally::law::{self, ContestResult, Edition, decide_election, keep_paths};
 use saylau_tally::replacement::Earlier;
@@ -41,7 +41,7 @@ use toml_edit::value;
 use self::text::{ElectionText, section};
 use crate::election_folder::TOML;
 use crate::plan::Plan;
-use crate::request::{Request, refused};
+use crate::request::{Request, option_error};
 
 /// An election being amended: its plan, the editable `election.toml` and the latest count.
 pub(crate) struct Editor<'r> {
@@ -62,36 +62,36 @@ impl<'r> Editor<'r> {
             plan.toml.extend(commission_section(request).filter(|_| !plan.is_stored));
             return Ok(plan);
         }
-        // The folder's own table may have the corrections already.
+        // The folder's corrections table may already contain these corrections.
         if plan.count.is_err() && request.decisions.corrections.is_some() {
             plan.count = plan.count_corrected(request);
         }
         let loaded = plan.take_count()?;
         let mut editor = Self { plan, text: None, loaded, is_stale: false, request };
-        editor.enter_confirmations()?;
-        editor.enter_commission()?;
-        editor.enter_results()?;
-        editor.enter_late_files()?;
-        editor.enter_amendment()?;
-        let left = editor.enter_candidates()?;
-        editor.enter_others(false)?;
-        editor.enter_thresholds()?;
-        editor.enter_lone_runoff()?;
-        editor.enter_later_runoff()?;
-        editor.enter_others(true)?;
-        editor.enter_part()?;
-        editor.enter_lists()?;
-        editor.enter_completed()?;
-        editor.enter_corrections()?;
-        editor.enter_voters()?;
-        editor.enter_annulments()?;
-        editor.enter_repeat_voting()?;
-        editor.enter_withdrawals(&left)?;
-        editor.enter_controls()?;
-        editor.end_lapsed_decisions()?;
-        editor.enter_acceptances()?;
-        editor.enter_decisions()?;
-        editor.enter_unopposed_runoffs()?;
+        editor.apply_confirmations()?;
+        editor.apply_commission()?;
+        editor.apply_results()?;
+        editor.apply_late_files()?;
+        editor.apply_amends_constitution()?;
+        let withdrawn = editor.apply_candidates()?;
+        editor.apply_others(false)?;
+        editor.apply_thresholds()?;
+        editor.apply_standalone_runoff()?;
+        editor.apply_later_runoff()?;
+        editor.apply_others(true)?;
+        editor.apply_part()?;
+        editor.apply_lists()?;
+        editor.apply_completes()?;
+        editor.apply_corrections()?;
+        editor.apply_voters()?;
+        editor.apply_annulments()?;
+        editor.apply_repeat_voting()?;
+        editor.apply_withdrawals(&withdrawn)?;
+        editor.apply_controls()?;
+        editor.remove_lapsed_decisions()?;
+        editor.apply_acceptances()?;
+        editor.apply_decisions()?;
+        editor.add_unopposed_runoffs()?;
         editor.loaded()?;
         let Self { mut plan, text, loaded, .. } = editor;
         if let Some(text) = text {
@@ -103,54 +103,55 @@ impl<'r> Editor<'r> {
     }
 
     /// Records an assumption in `election.toml`, so that the result states it.
-    fn assume(&mut self, why: &Message) -> Result<(), ImportError> {
-        self.text_mut()?.add_assumption(why)
+    fn assume(&mut self, reason: &Message) -> Result<(), ImportError> {
+        self.text_mut()?.add_assumption(reason)
     }
 
-    /// The `election.toml` for editing. Marks the count as stale.
+    /// Returns `election.toml` for editing, and marks the count as stale.
     fn text_mut(&mut self) -> Result<&mut ElectionText, ImportError> {
         self.is_stale = true;
         let text = self.text.take().map_or_else(|| ElectionText::parse(&self.plan.toml), Ok)?;
         Ok(self.text.insert(text))
     }
 
-    /// The current count, recomputed first if the text has been edited.
+    /// Returns the current count, recomputed first if the text has been edited.
     pub(crate) fn loaded(&mut self) -> Result<&Loaded, Error> {
         if std::mem::take(&mut self.is_stale)
             && let Some(toml) = self.countable_text()
         {
-            self.loaded = self.plan.count_by(&toml, self.request)?;
+            self.loaded = self.plan.count_with(&toml, self.request)?;
         }
         Ok(&self.loaded)
     }
 
-    /// The edited TOML in a countable form, with a placeholder for a missing date. `None` if it is unedited or lacks
-    /// something else that a count needs.
+    /// Returns the edited text in a form that can be counted, with a placeholder for a missing date. Returns `None` if
+    /// the text is unedited or lacks another setting that a count needs.
     fn countable_text(&self) -> Option<String> {
         let (open, text) = (&self.plan.open, self.text.as_ref()?.to_string());
-        let stand_in = open.contains(&Open::Date).then(|| format!("date = {}\n", self.loaded.election.date));
-        open.iter().all(|open| matches!(open, Open::Date | Open::Rule)).then(|| stand_in.unwrap_or_default() + &text)
+        let placeholder = open.contains(&Open::Date).then(|| format!("date = {}\n", self.loaded.election.date));
+        open.iter().all(|open| matches!(open, Open::Date | Open::Rule)).then(|| placeholder.unwrap_or_default() + &text)
     }
 
     fn contests(&mut self) -> Result<Vec<Contest>, Error> {
         Ok(self.loaded()?.election.contests.to_vec())
     }
 
-    fn edition(&self) -> Option<&'static Edition> {
-        self.request
-            .edition
-            .or(self.loaded.election.named_edition())
-            .or_else(|| Edition::on(self.loaded.election.date))
-            .or(Edition::all().first())
+    fn contests_where(&mut self, predicate: impl Fn(&Contest) -> bool) -> Result<Vec<Contest>, Error> {
+        Ok(self.loaded()?.election.contests.iter().filter(|contest| predicate(contest)).cloned().collect())
+    }
+
+    /// Returns the applicable edition of the law, or the earliest one if the election predates them all.
+    fn edition(&self) -> &'static Edition {
+        let election = &self.loaded.election;
+        let named = self.request.edition.or(election.named_edition());
+        named.or_else(|| Edition::on(election.date)).unwrap_or(&Edition::all()[0])
     }
 
     /// Applies the electoral law to the current count and returns the result of each contest.
-    fn decided(&mut self) -> Result<Result<Vec<ContestResult>, law::Error>, Error> {
+    fn decide(&mut self) -> Result<Result<Vec<ContestResult>, law::Error>, Error> {
         let edition = self.edition();
         let Loaded { election, counts, rankings, decisions, .. } = self.loaded()?;
-        let (Some(edition), Ok(mut sums)) =
-            (edition, counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>())
-        else {
+        let Ok(mut sums) = counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>() else {
             return Ok(Ok(Vec::new()));
         };
         let kept = keep_paths(election, &mut sums, rankings, decisions);
@@ -158,34 +159,34 @@ impl<'r> Editor<'r> {
     }
 
     /// Writes the ballot options of each constituency of `contest` explicitly into the text.
-    fn list_papers(&mut self, contest: &Contest) -> Result<(), ImportError> {
+    fn write_options(&mut self, contest: &Contest) -> Result<(), ImportError> {
         let has_gaps = has_gaps(&self.loaded);
         let text = self.text_mut()?;
-        text.list_papers(contest);
+        text.write_options(contest);
         if !has_gaps {
-            text.count_lacking_as_zero(&contest.id);
+            text.count_missing_as_zero(&contest.id);
         }
         Ok(())
     }
 
-    /// Adds a file to those that go into the election's folder, and returns its name there.
+    /// Adds a file to those that go into the election folder, and returns its name there.
     fn add_file(&mut self, path: &InputPath) -> String {
         if let Some((_, name)) = self.plan.files.iter().find(|(other, _)| is_same_file(other, path)) {
             return name.clone();
         }
-        let name = self.free_name(path);
+        let name = self.unused_file_name(path);
         self.plan.files.push((path.clone(), name.clone()));
         name
     }
 
-    /// A name like that of `path` which no file of the election's folder has.
-    fn free_name(&self, path: &Path) -> String {
+    /// Returns a name based on `path` that no file in the election folder has.
+    fn unused_file_name(&self, path: &Path) -> String {
         let names = self.plan.files.iter().map(|(_, name)| name.to_lowercase());
         files::free(&mut names.chain([TOML.to_owned()]).collect(), None, path)
     }
 
     /// Appends the values of `--confirm` to `confirmed`, unless they are there already.
-    fn enter_confirmations(&mut self) -> Result<(), ImportError> {
+    fn apply_confirmations(&mut self) -> Result<(), ImportError> {
         let confirmed = &self.request.reading.confirmed;
         if confirmed.is_empty() {
             return Ok(());
@@ -198,7 +199,7 @@ impl<'r> Editor<'r> {
     }
 
     /// Replaces the commission with that of the request, unless they are equal.
-    fn enter_commission(&mut self) -> Result<(), ImportError> {
+    fn apply_commission(&mut self) -> Result<(), ImportError> {
         let Some(new) = commission_section(self.request) else { return Ok(()) };
         let commission = |toml: &str| toml.parse::<toml::Table>().ok()?.remove("commission");
         if commission(&self.plan.toml) != commission(&new) {
@@ -210,17 +211,16 @@ impl<'r> Editor<'r> {
     }
 
     /// Applies `--amends-constitution` to the referendum questions.
-    fn enter_amendment(&mut self) -> Result<(), ImportError> {
-        let Some(amends) = self.request.hints.amends_constitution else {
+    fn apply_amends_constitution(&mut self) -> Result<(), ImportError> {
+        let Some(amends) = self.request.details.amends_constitution else {
             if self.loaded.findings.iter().any(|finding| finding.code == Code::RegionsNotListed) {
                 self.plan.note(msg!("hint-not-amending"));
             }
             return Ok(());
         };
-        let mut questions = self.contests()?;
-        questions.retain(|contest| matches!(contest.kind, ContestKind::Referendum { .. }));
+        let questions = self.contests_where(|contest| matches!(contest.kind, ContestKind::Referendum { .. }))?;
         if questions.is_empty() {
-            return Err(refused("--amends-constitution", msg!("amendment-needs-referendum")));
+            return Err(option_error("--amends-constitution", msg!("amendment-needs-referendum")));
         }
         for question in questions {
             self.text_mut()?.contest(&question.id).insert("amends_constitution", value(amends));
@@ -230,8 +230,9 @@ impl<'r> Editor<'r> {
 }
 
 impl Plan {
-    /// Writes the digest of the record that this result `replaces`, if any, and the `earlier` results. Counts again.
-    pub(crate) fn follow_results(
+    /// Records the digest of the record that this result `replaces`, if any, and the `earlier` results. Returns the new
+    /// count.
+    pub(crate) fn link_to_earlier(
         &mut self,
         replaces: Option<&str>,
         earlier: &Earlier,
@@ -245,11 +246,11 @@ impl Plan {
         text.root().remove("earlier");
         text.append(&saylau_manifest::earlier_toml(earlier))?;
         self.toml = text.to_string();
-        Ok(self.count_by(&self.toml, request)?)
+        Ok(self.count_with(&self.toml, request)?)
     }
 }
 
-/// Whether a protocol has an empty cell that blocks certification. Amending must not lift that block.
+/// Returns `true` if a protocol has an empty cell that blocks certification. Amending must not lift that block.
 pub(crate) fn has_gaps(loaded: &Loaded) -> bool {
     loaded.findings.iter().any(|finding| finding.code == Code::CellEmpty && finding.severity == Severity::Blocking)
 }
@@ -260,11 +261,12 @@ fn commission_section(request: &Request) -> Option<String> {
     Some(section(|manifest| manifest.commission = Some(unspanned(commission))))
 }
 
-fn is_second(contest: &Contest) -> bool {
-    contest.round != Round::First
+pub(crate) fn is_same_file(left: &InputPath, right: &InputPath) -> bool {
+    let canonical = |path: &InputPath| path.canonicalize().unwrap_or_else(|_| path.clone());
+    canonical(left) == canonical(right)
 }
 
-pub(crate) fn is_same_file(one: &InputPath, other: &InputPath) -> bool {
-    let full = |path: &InputPath| path.canonicalize().unwrap_or_else(|_| path.clone());
-    full(one) == full(other)
+/// Returns the only item of `items`, or `None` if there are none or several.
+fn single<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
+    items.next().filter(|_| items.next().is_none())
 }

@@ -1,14 +1,14 @@
 //! Edits `election.toml` in place, preserving its comments and whatever the commission has added.
 
-use jiff::civil::Date;
-use saylau_ingest::import::ImportError;
-use saylau_manifest::manifest::ElectionFormat;
-use serde::Serialize;
 use std::fmt;
 
+use jiff::civil::Date;
 use saylau_i18n::message::Message;
+use saylau_ingest::import::ImportError;
+use saylau_manifest::manifest::ElectionFormat;
 use saylau_tally::election::{BallotOption, Contest, Role};
 use saylau_tally::text::{Id, Language, Text};
+use serde::Serialize;
 use toml_edit::{Array, ArrayOfTables, DocumentMut, InlineTable, Item, Table, TableLike, Value, value};
 
 /// The keys of the arrays of tables that can be copied from one `election.toml` into another.
@@ -33,11 +33,16 @@ impl ElectionText {
         self.0.as_table_mut()
     }
 
+    /// Returns the top-level array of tables under `key`. See [`tables`].
+    pub(crate) fn tables(&mut self, key: &str) -> &mut ArrayOfTables {
+        tables(self.root(), key)
+    }
+
     /// Appends TOML text with further tables to the end of the document.
     pub(crate) fn append(&mut self, toml: &str) -> Result<(), ImportError> {
         for key in MERGEABLE_KEYS.into_iter().chain(["decision", "acceptance", "annulment", "notice"]) {
             if self.0.contains_key(key) {
-                tables(self.root(), key);
+                self.tables(key);
             }
         }
         *self = Self::parse(&format!("{self}{toml}"))?;
@@ -45,9 +50,8 @@ impl ElectionText {
     }
 
     /// Appends the contests, sources, assumptions and warnings of another election.
-    pub(crate) fn absorb(&mut self, mut other: Self) -> Result<(), ImportError> {
-        let confirmed = other.0.get("confirmed").and_then(Item::as_array).into_iter().flatten();
-        self.confirm(confirmed.filter_map(Value::as_str));
+    pub(crate) fn merge(&mut self, mut other: Self) -> Result<(), ImportError> {
+        self.confirm(strings(&other.0, "confirmed"));
         other.0.retain(|key, _| MERGEABLE_KEYS.contains(&key));
         // Both parts are usually read the same way, and the result need not say so twice.
         for key in ["assumption", "warning"] {
@@ -55,8 +59,8 @@ impl ElectionText {
                 let text = table.get("text")?;
                 text.get("en").unwrap_or(text).as_str().map(str::to_owned)
             };
-            let known: Vec<_> = tables(self.root(), key).iter().map(text).collect();
-            tables(other.root(), key).retain(|table| !known.contains(&text(table)));
+            let known: Vec<_> = self.tables(key).iter().map(text).collect();
+            other.tables(key).retain(|table| !known.contains(&text(table)));
         }
         self.append(&format!("\n{}", other.to_string().trim_start()))
     }
@@ -70,15 +74,15 @@ impl ElectionText {
         is_changed
     }
 
-    /// Appends an `[[assumption]]` that has `why` as a sentence, unless it is there already.
-    pub(crate) fn add_assumption(&mut self, why: &Message) -> Result<(), ImportError> {
+    /// Appends an `[[assumption]]` that has `reason` as a sentence, unless it is there already.
+    pub(crate) fn add_assumption(&mut self, reason: &Message) -> Result<(), ImportError> {
         let text = name(|language| {
-            let mut letters = why.get(language).chars();
+            let mut letters = reason.get(language).chars();
             letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).chain(['.']).collect()
         });
         let mut other = Self::default();
-        tables(other.root(), "assumption").push(Table::from_iter([("text", text)]));
-        self.absorb(other)
+        other.tables("assumption").push(Table::from_iter([("text", text)]));
+        self.merge(other)
     }
 
     /// Replaces each file name for which `rename` returns another.
@@ -88,7 +92,7 @@ impl ElectionText {
                 *file = new.into();
             }
         };
-        for source in tables(self.root(), "source").iter_mut() {
+        for source in self.tables("source").iter_mut() {
             match source.get_mut("files") {
                 Some(Item::Value(Value::Array(files))) => files.iter_mut().for_each(apply),
                 Some(Item::Value(file)) => apply(file),
@@ -96,22 +100,26 @@ impl ElectionText {
             }
         }
         for key in ["register", "corrections"] {
-            inner(self.root(), key).and_then(|table| table.get_mut("file")?.as_value_mut()).into_iter().for_each(apply);
+            get_table_mut(self.root(), key)
+                .and_then(|table| table.get_mut("file")?.as_value_mut())
+                .into_iter()
+                .for_each(apply);
         }
     }
 
-    /// The `[[contest]]` table with this id, created if it is missing.
+    /// Returns the `[[contest]]` table with this ID, created if it is missing.
     pub(crate) fn contest(&mut self, id: &Id) -> &mut Table {
-        with_id(tables(self.root(), "contest"), id)
+        with_id(self.tables("contest"), id)
     }
 
-    /// The `[[source]]` tables that may supply rows to a contest.
+    /// Returns the `[[source]]` tables that may supply rows to a contest.
     pub(crate) fn sources(&mut self, contest: &Id) -> impl Iterator<Item = &mut Table> {
-        let is_own = |source: &&mut Table| text_of(source, "contest").is_none_or(|id| id == contest.as_str());
-        tables(self.root(), "source").iter_mut().filter(is_own)
+        let may_supply = |source: &&mut Table| get_str(source, "contest").is_none_or(|id| id == contest.as_str());
+        self.tables("source").iter_mut().filter(may_supply)
     }
 
-    /// The table with the settings of one constituency. For a nationwide contest, that is the contest's own table.
+    /// Returns the table with the settings of one constituency. For a nationwide contest, that is the contest's own
+    /// table.
     pub(crate) fn constituency(&mut self, contest: &Contest, id: &Id) -> &mut Table {
         let table = self.contest(&contest.id);
         if table.remove("constituencies").is_some() {
@@ -128,19 +136,33 @@ impl ElectionText {
     }
 
     /// Writes the ballot options of every constituency of `contest`, replacing those in the text.
-    pub(crate) fn list_papers(&mut self, contest: &Contest) {
+    pub(crate) fn write_options(&mut self, contest: &Contest) {
         let table = self.contest(&contest.id);
         table.remove("options");
         table.remove("option");
         for constituency in &contest.constituencies {
-            let options = constituency.options.iter().map(option).collect();
+            let options = constituency.options.iter().map(option_table).collect();
             self.constituency(contest, &constituency.id).insert("option", Item::ArrayOfTables(options));
         }
     }
 
+    /// Removes the constituency column from the contest's sources.
+    pub(crate) fn unmap_constituencies(&mut self, contest: &Id) {
+        for source in self.sources(contest) {
+            get_table_mut(source, "columns").and_then(|columns| columns.remove("constituency"));
+        }
+    }
+
+    /// Removes the statement of where the ballot paper came from, which each `[[reading]]` has.
+    pub(crate) fn forget_ballot_paper_source(&mut self) {
+        for reading in self.tables("reading").iter_mut() {
+            reading.remove("ballot_paper");
+        }
+    }
+
     /// Sets `empty_votes = "zero"` on the contest's sources of totals, so that a missing figure counts as no votes.
-    pub(crate) fn count_lacking_as_zero(&mut self, contest: &Id) {
-        for source in self.sources(contest).filter(|source| is_of_totals(source)) {
+    pub(crate) fn count_missing_as_zero(&mut self, contest: &Id) {
+        for source in self.sources(contest).filter(|source| is_totals_source(source)) {
             source.insert("empty_votes", value("zero"));
         }
     }
@@ -165,11 +187,11 @@ pub(crate) fn serialized(value: &impl Serialize) -> Option<Item> {
     toml::Value::try_from(value).ok()?.to_string().parse().ok().map(Item::Value)
 }
 
-pub(crate) fn is_of_totals(source: &Table) -> bool {
+pub(crate) fn is_totals_source(source: &Table) -> bool {
     !source.contains_key("kind") && !source.contains_key("layout")
 }
 
-/// The array of tables under `key`. Converts an inline array, and creates an empty one if the key is missing.
+/// Returns the array of tables under `key`. Converts an inline array, and creates an empty one if the key is missing.
 pub(crate) fn tables<'t>(parent: &'t mut Table, key: &str) -> &'t mut ArrayOfTables {
     if !parent.get(key).is_some_and(Item::is_array_of_tables) {
         let inline = parent.remove(key).and_then(|item| item.into_array_of_tables().ok());
@@ -181,32 +203,34 @@ pub(crate) fn tables<'t>(parent: &'t mut Table, key: &str) -> &'t mut ArrayOfTab
     }
 }
 
-/// The table whose `id` matches, appended if there is none.
+/// Returns the table with this `id`, appending one if there is none.
 pub(super) fn with_id<'t>(tables: &'t mut ArrayOfTables, id: &Id) -> &'t mut Table {
     with_id_near(tables, id, None)
 }
 
-/// Like [`with_id`], but tries the `likely` position before it searches.
+/// Works like [`with_id`], but tries the `likely` position before it searches.
 fn with_id_near<'t>(tables: &'t mut ArrayOfTables, id: &Id, likely: Option<usize>) -> &'t mut Table {
-    let has_id = |table: &Table| text_of(table, "id") == Some(id.as_str());
-    let found = likely.filter(|at| tables.get(*at).is_some_and(has_id)).or_else(|| tables.iter().position(has_id));
-    let at = found.unwrap_or_else(|| {
+    let has_id = |table: &Table| get_str(table, "id") == Some(id.as_str());
+    let found =
+        likely.filter(|index| tables.get(*index).is_some_and(has_id)).or_else(|| tables.iter().position(has_id));
+    let index = found.unwrap_or_else(|| {
         tables.push(Table::from_iter([("id", id.as_str())]));
         tables.len() - 1
     });
-    tables.get_mut(at).unwrap_or_else(|| unreachable!("the position was found or made above"))
+    tables.get_mut(index).unwrap_or_else(|| unreachable!("the position was found or made above"))
 }
 
-/// The table under a key, inline or not.
-pub(crate) fn inner<'t>(parent: &'t mut Table, key: &str) -> Option<&'t mut dyn TableLike> {
+/// Returns the table under a key, inline or not.
+pub(crate) fn get_table_mut<'t>(parent: &'t mut Table, key: &str) -> Option<&'t mut dyn TableLike> {
     parent.get_mut(key)?.as_table_like_mut()
 }
 
-pub(crate) fn text_of<'t>(table: &'t Table, key: &str) -> Option<&'t str> {
+pub(crate) fn get_str<'t>(table: &'t Table, key: &str) -> Option<&'t str> {
     table.get(key)?.as_str()
 }
 
-/// A TOML integer, capped at `i64::MAX`: TOML has no larger one, and no election has that many voters.
+/// Converts `number` to a TOML integer, saturating at `i64::MAX`. TOML has no larger integers, and no election has that
+/// many voters.
 pub(super) fn number(number: u64) -> Item {
     value(i64::try_from(number).unwrap_or(i64::MAX))
 }
@@ -215,7 +239,7 @@ pub(crate) fn day(day: Date) -> Item {
     day.to_string().parse::<Value>().map_or_default(Item::Value)
 }
 
-/// A TOML value for a translated name: a string if all languages agree, else an inline table by language.
+/// Returns a TOML value for a translated name: a string if all languages agree, else an inline table by language.
 pub(crate) fn name(in_language: impl Fn(Language) -> String) -> Item {
     let names = Language::ALL.map(|language| (language.code(), in_language(language)));
     if names.iter().all(|(_, name)| *name == names[0].1) {
@@ -225,15 +249,67 @@ pub(crate) fn name(in_language: impl Fn(Language) -> String) -> Item {
     }
 }
 
-fn option(BallotOption { id, name: called, role, registered, candidates, party }: &BallotOption) -> Table {
+fn option_table(BallotOption { id, name, role, registered, candidates, party }: &BallotOption) -> Table {
     let role = toml::Value::try_from(role).ok().filter(|_| *role != Role::Contender);
     let keys = [
         ("id", Some(value(id.as_str()))),
-        ("name", (*called != Text::same(id.as_str())).then(|| name(|language| called.get(language).to_owned()))),
+        ("name", own_name(name, id)),
         ("role", role.as_ref().and_then(toml::Value::as_str).map(value)),
         ("registered", registered.map(number)),
         ("candidates", candidates.map(number)),
         ("party", party.as_ref().filter(|party| *party != id).map(|party| value(party.as_str()))),
     ];
-    keys.into_iter().filter_map(|(key, item)| Some((key, item?))).collect()
+    sparse_table(keys)
+}
+
+/// Returns a translated name as TOML.
+pub(super) fn translated(text: &Text) -> Item {
+    name(|language| text.get(language).to_owned())
+}
+
+/// Returns a translated name as TOML, or `None` if it only repeats the ID.
+pub(super) fn own_name(text: &Text, id: &Id) -> Option<Item> {
+    (*text != Text::same(id.as_str())).then(|| translated(text))
+}
+
+/// Creates a table from the entries that have a value.
+pub(super) fn sparse_table<const N: usize>(entries: [(&str, Option<Item>); N]) -> Table {
+    entries.into_iter().filter_map(|(key, item)| Some((key, item?))).collect()
+}
+
+/// Converts the entries that have a value to TOML integers.
+pub(super) fn number_entries(entries: [(&str, Option<u64>); 2]) -> Table {
+    sparse_table(entries.map(|(key, figure)| (key, figure.map(number))))
+}
+
+/// Returns the strings in the array under `key`.
+pub(super) fn strings<'t>(table: &'t Table, key: &str) -> impl Iterator<Item = &'t str> + use<'t> {
+    table.get(key).and_then(Item::as_array).into_iter().flatten().filter_map(Value::as_str)
+}
+
+/// Returns `true` if `table` contains all of `entries`.
+pub(super) fn has_values(table: &Table, entries: &[(&str, &str)]) -> bool {
+    entries.iter().all(|(key, text)| get_str(table, key) == Some(text))
+}
+
+/// Returns the English text of a translated `[[assumption]]`, or an empty string if it has none.
+pub(super) fn english_text(assumption: &Table) -> &str {
+    assumption.get("text").and_then(|text| text.get("en")?.as_str()).unwrap_or_default()
+}
+
+/// Removes `constituencies` from the `assumed` list of a `[[contest]]`.
+pub(super) fn clear_assumed_constituencies(contest: &mut Table) {
+    if let Some(assumed) = contest.get_mut("assumed").and_then(Item::as_array_mut) {
+        assumed.retain(|entry| entry.as_str() != Some("constituencies"));
+    }
+}
+
+/// Converts a column's header or position to a TOML key.
+pub(super) fn column_key(column: &Value) -> Option<String> {
+    column.as_str().map(str::to_owned).or_else(|| Some(column.as_integer()?.to_string()))
+}
+
+/// Converts a column's index to its position, which starts at 1.
+pub(super) fn column_position(index: usize) -> i64 {
+    i64::try_from(index + 1).unwrap_or(i64::MAX)
 }

@@ -24,7 +24,7 @@ pub(crate) struct Candidate {
 
 impl From<Candidate> for import::Candidate {
     fn from(Candidate { name, code, constituency, facts, .. }: Candidate) -> Self {
-        Self { name, code, constituency, has_withdrawn: facts.withdrawal == Some(Withdrawal::BeforeTheVote) }
+        Self { name, code, constituency, has_withdrawn: facts.withdrawal == Some(Withdrawal::BeforeVote) }
     }
 }
 
@@ -37,10 +37,15 @@ pub(crate) struct CandidateIndex<'c> {
 impl<'c> CandidateIndex<'c> {
     pub(crate) fn new(all: &'c [Candidate]) -> Self {
         let mut by_place: BTreeMap<_, BTreeMap<_, _>> = BTreeMap::new();
-        for one in all {
-            let keys = one.code.as_deref().map(match_key).into_iter().chain([match_key(&one.name), one.name.clone()]);
-            let entries: Vec<_> = keys.map(|key| (key, one)).collect();
-            if let Some(constituency) = &one.constituency {
+        for candidate in all {
+            let keys = candidate
+                .code
+                .as_deref()
+                .map(match_key)
+                .into_iter()
+                .chain([match_key(&candidate.name), candidate.name.clone()]);
+            let entries: Vec<_> = keys.map(|key| (key, candidate)).collect();
+            if let Some(constituency) = &candidate.constituency {
                 by_place.entry(Some(area_key(constituency))).or_default().extend(entries.clone());
             }
             by_place.entry(None).or_default().extend(entries);
@@ -77,12 +82,14 @@ impl SideTable {
         self.check_unused(&used, request)?;
         let is_error = |cell: &&String| cell.starts_with('#') && (cell.ends_with(['!', '?']) || *cell == "#N/A");
         for (row, line) in self.rows.iter().zip(&self.lines) {
-            if let Some(cell) = used.iter().map(|at| &row[*at]).find(is_error) {
-                let why = msg!("spreadsheet-error-cell", line, cell);
-                return Err(self.wrong(why, msg!("hint-correct-file")).into());
+            if let Some(cell) = used.iter().map(|index| &row[*index]).find(is_error) {
+                let reason = msg!("spreadsheet-error-cell", line, cell);
+                return Err(self.error(reason, msg!("hint-correct-file")).into());
             }
         }
-        let cell = |row: &[String], at: Option<usize>| at.map(|at| visible(&row[at])).filter(|cell| !cell.is_empty());
+        let cell = |row: &[String], index: Option<usize>| {
+            index.map(|index| visible(&row[index])).filter(|cell| !cell.is_empty())
+        };
         let candidate = |(row, facts): (&Vec<String>, Facts)| {
             Some(Candidate {
                 facts,
@@ -96,22 +103,24 @@ impl SideTable {
         let rows = &self.rows[usize::from(has_header)..];
         let mut all: Vec<Candidate> = rows.iter().zip(facts.read(self, rows)?).filter_map(candidate).collect();
         if all.is_empty() {
-            return Err(self.wrong(msg!("candidate-table-empty"), msg!("hint-candidate-rows")).into());
+            return Err(self.error(msg!("candidate-table-empty"), msg!("hint-candidate-rows")).into());
         }
         let (mut names, mut codes) = (BTreeMap::<_, BTreeSet<_>>::new(), BTreeMap::<_, BTreeSet<_>>::new());
-        for one in &all {
-            names.entry((&one.constituency, &one.code)).or_default().insert(&one.name);
-            codes.entry((&one.constituency, &one.name)).or_default().insert(&one.code);
+        for candidate in &all {
+            names.entry((&candidate.constituency, &candidate.code)).or_default().insert(&candidate.name);
+            codes.entry((&candidate.constituency, &candidate.name)).or_default().insert(&candidate.code);
         }
-        let is_ambiguous = |one: &Candidate| names[&(&one.constituency, &one.code)].len() > 1;
-        if let Some(code) = all.iter().find_map(|one| one.code.as_ref().filter(|_| is_ambiguous(one))) {
+        let is_ambiguous = |candidate: &Candidate| names[&(&candidate.constituency, &candidate.code)].len() > 1;
+        if let Some(code) = all.iter().find_map(|candidate| candidate.code.as_ref().filter(|_| is_ambiguous(candidate)))
+        {
             let help = msg!("hint-unique-codes");
-            return Err(self.wrong(msg!("code-ambiguous", code), help).into());
+            return Err(self.error(msg!("code-ambiguous", code), help).into());
         }
-        let namesakes: Vec<bool> = all.iter().map(|one| codes[&(&one.constituency, &one.name)].len() > 1).collect();
+        let namesakes: Vec<bool> =
+            all.iter().map(|candidate| codes[&(&candidate.constituency, &candidate.name)].len() > 1).collect();
         // Namesakes with different codes are different people.
-        for (one, _) in all.iter_mut().zip(namesakes).filter(|(_, is_namesake)| *is_namesake) {
-            one.name = format!("{} ({})", one.name, one.code.as_deref().unwrap_or_default());
+        for (candidate, _) in all.iter_mut().zip(namesakes).filter(|(_, is_namesake)| *is_namesake) {
+            candidate.name = format!("{} ({})", candidate.name, candidate.code.as_deref().unwrap_or_default());
         }
         Ok(all)
     }
@@ -121,27 +130,31 @@ impl Columns {
     /// Finds the columns by their headers. A single column of names needs no header.
     fn find(table: &SideTable) -> Result<Self, Error> {
         let (header, facts) = (&table.rows[0], FactColumns::find(table));
-        let others = || table.columns().filter(|at| !facts.all().contains(at));
-        let is_code = |at: &usize| words::has(&header[*at], "identifier-header") && !table.is_place(*at);
-        let with_role = |role| others().find(|at| table.role(*at) == Some(role) && !is_code(at));
+        let others = || table.columns().filter(|index| !facts.all().contains(index));
+        let is_code = |index: &usize| words::has(&header[*index], "identifier-header") && !table.is_place(*index);
+        let with_role = |role| others().find(|index| table.role(*index) == Some(role) && !is_code(index));
         let party = with_role(Role::Party);
-        let is_name = |at: &usize| {
-            words::has(&header[*at], "name-header") && !is_code(at) && !table.is_place(*at) && Some(*at) != party
+        let is_name = |index: &usize| {
+            words::has(&header[*index], "name-header")
+                && !is_code(index)
+                && !table.is_place(*index)
+                && Some(*index) != party
         };
         let (labelled, chosen) = (others().find(is_name), with_role(Role::Choice));
-        let has_codes = |at: &usize| table.rows[1..].iter().all(|row| row[*at].contains(|c: char| c.is_ascii_digit()));
-        let numbered = chosen.filter(|at| labelled.is_some_and(|labelled| labelled != *at) && has_codes(at));
+        let has_codes =
+            |index: &usize| table.rows[1..].iter().all(|row| row[*index].contains(|c: char| c.is_ascii_digit()));
+        let numbered = chosen.filter(|index| labelled.is_some_and(|labelled| labelled != *index) && has_codes(index));
         let Some(name) = chosen.filter(|_| numbered.is_none()).or(labelled).or(party) else {
             let help = msg!("hint-candidate-columns");
-            let unclear = || table.wrong(msg!("candidate-column-missing"), help);
-            return (header.len() == 1).then(Self::default).ok_or_else(unclear);
+            let no_names_error = || table.error(msg!("candidate-column-missing"), help);
+            return (header.len() == 1).then(Self::default).ok_or_else(no_names_error);
         };
-        let code = others().find(|at| is_code(at) && !table.is_row_number(*at)).or(numbered);
-        let code = code.or_else(|| others().rfind(|at| table.is_row_number(*at)));
-        let place = |role| others().find(|at| table.role(*at) == Some(role));
+        let code = others().find(|index| is_code(index) && !table.is_row_number(*index)).or(numbered);
+        let code = code.or_else(|| others().rfind(|index| table.is_row_number(*index)));
+        let place = |role| others().find(|index| table.role(*index) == Some(role));
         let constituency = [Role::Constituency, Role::Place, Role::Region].into_iter().find_map(place);
         // `Green Party` may be the first of a single column of names.
         let has_header = header.len() > 1 || Some(name) != party || words::is(&header[0], "party-header");
-        Ok(Self { name, code, constituency, party: party.filter(|at| *at != name), facts, has_header })
+        Ok(Self { name, code, constituency, party: party.filter(|index| *index != name), facts, has_header })
     }
 }

@@ -6,10 +6,10 @@ use saylau_ingest::import::Role;
 use saylau_ingest::import::words::{self, days, figure, has};
 use saylau_sources::error::Error;
 
-use super::{SideTable, is_marked, is_second_round};
+use super::{SideTable, is_marked, refers_to_second_round};
 use crate::names::visible;
 
-/// What the table of candidates says about one candidate or list besides the name.
+/// The optional details of a candidate or list.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Facts {
     pub withdrawal: Option<Withdrawal>,
@@ -22,10 +22,10 @@ pub(crate) struct Facts {
 }
 
 impl Facts {
-    /// Moves a withdrawal that is dated after the day of `voting` to the time before the runoff.
-    pub(crate) fn date_withdrawal(&mut self, voting: Date) {
+    /// Reclassifies a withdrawal dated after the day of `voting` as a withdrawal before the runoff.
+    pub(crate) fn classify_withdrawal(&mut self, voting: Date) {
         if self.withdrawal.is_some() && self.withdrew_on > Some(voting) {
-            self.withdrawal = Some(Withdrawal::BeforeTheRunoff);
+            self.withdrawal = Some(Withdrawal::BeforeRunoff);
         }
     }
 }
@@ -34,9 +34,9 @@ impl Facts {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Withdrawal {
     /// Withdrew before the vote: the name stayed on the ballot paper, but cannot be elected.
-    BeforeTheVote,
+    BeforeVote,
     /// Withdrew before the runoff: the candidate with the next most votes takes the place.
-    BeforeTheRunoff,
+    BeforeRunoff,
 }
 
 /// The indices of the columns that hold a candidate's [`Facts`].
@@ -48,23 +48,26 @@ pub(super) struct FactColumns {
 }
 
 impl FactColumns {
-    /// Finds these columns in `list` by their headers and cells.
-    pub(super) fn find(list: &SideTable) -> Self {
-        let (header, rows) = (&list.rows[0], &list.rows[1..]);
-        let filled = |at: usize| rows.iter().map(move |row| row[at].as_str()).filter(|cell| !cell.is_empty());
-        let all = |at: usize, fits: &dyn Fn(&str) -> bool| filled(at).next().is_some() && filled(at).all(fits);
+    /// Finds these columns in `table` by their headers and cells.
+    pub(super) fn find(table: &SideTable) -> Self {
+        let (header, rows) = (&table.rows[0], &table.rows[1..]);
+        let filled = |index: usize| rows.iter().map(move |row| row[index].as_str()).filter(|cell| !cell.is_empty());
+        let all = |index: usize, fits: &dyn Fn(&str) -> bool| filled(index).next().is_some() && filled(index).all(fits);
         let is_ordered = |cell: &str| figure(cell).is_some() || !days(cell).is_empty();
-        let registered = list.columns().find(|at| has(&header[*at], "registration-header") && all(*at, &is_ordered));
-        let is_length = |at: &usize| {
-            has(&header[*at], "list-length-header")
-                && all(*at, &|cell| figure(cell).is_some())
-                && Some(*at) != registered
+        let registered =
+            table.columns().find(|index| has(&header[*index], "registration-header") && all(*index, &is_ordered));
+        let is_length = |index: &usize| {
+            has(&header[*index], "list-length-header")
+                && all(*index, &|cell| figure(cell).is_some())
+                && Some(*index) != registered
         };
         // A party's name may contain a word like "withdrawn".
-        let is_name = |at: &usize| list.role(*at) == Some(Role::Party) || has(&header[*at], "name-header");
-        let says_it = |at: &usize| filled(*at).any(|cell| has(cell, "candidate-withdrew")) && !is_name(at) && *at > 0;
-        let withdrawal = list.columns().find(|at| has(&header[*at], "candidate-withdrew") || says_it(at));
-        Self { withdrawal, registered, length: list.columns().find(is_length) }
+        let is_name = |index: &usize| table.role(*index) == Some(Role::Party) || has(&header[*index], "name-header");
+        let mentions_withdrawal =
+            |index: &usize| filled(*index).any(|cell| has(cell, "candidate-withdrew")) && !is_name(index) && *index > 0;
+        let withdrawal =
+            table.columns().find(|index| has(&header[*index], "candidate-withdrew") || mentions_withdrawal(index));
+        Self { withdrawal, registered, length: table.columns().find(is_length) }
     }
 
     pub(super) fn all(self) -> Vec<usize> {
@@ -72,27 +75,30 @@ impl FactColumns {
     }
 
     /// Reads the [`Facts`] of each of `rows`.
-    pub(super) fn read(self, list: &SideTable, rows: &[Vec<String>]) -> Result<Vec<Facts>, Error> {
-        if let Some(at) = self.withdrawal.filter(|at| has(&list.rows[0][*at], "candidate-withdrew")) {
+    pub(super) fn read(self, table: &SideTable, rows: &[Vec<String>]) -> Result<Vec<Facts>, Error> {
+        if let Some(index) = self.withdrawal.filter(|index| has(table.header(*index), "candidate-withdrew")) {
             let is_known = |cell: &str| {
-                withdrawal(&list.rows[0][at], cell).is_some()
+                withdrawal(table.header(index), cell).is_some()
                     || is_marked(cell).is_some()
-                    || is_denied(cell)
+                    || is_negated(cell)
                     || words::is(cell, "candidate-stands")
             };
-            if let Some((row, line)) = list.rows.iter().zip(&list.lines).skip(1).find(|(row, _)| !is_known(&row[at])) {
-                let why = msg!("withdrawn-cell-invalid", cell = visible(&row[at]));
-                return Err(list.wrong(why, msg!("hint-withdrawn-values", line = *line)));
+            if let Some((row, line)) =
+                table.rows.iter().zip(&table.lines).skip(1).find(|(row, _)| !is_known(&row[index]))
+            {
+                let reason = msg!("withdrawn-cell-invalid", cell = visible(&row[index]));
+                return Err(table.error(reason, msg!("hint-withdrawn-values", line = *line)));
             }
         }
-        let places = self.registered.map(|at| registration_order(list, rows, at)).transpose()?.unwrap_or_default();
-        let of = |(at, row): (usize, &Vec<String>)| Facts {
-            withdrawal: self.withdrawal.and_then(|at| withdrawal(&list.rows[0][at], &row[at])),
-            withdrew_on: self.withdrawal.and_then(|at| earliest_day(&row[at])),
-            registered: places.get(at).copied().flatten(),
-            length: self.length.and_then(|at| figure(&row[at])),
+        let places =
+            self.registered.map(|index| registration_order(table, rows, index)).transpose()?.unwrap_or_default();
+        let to_facts = |(index, row): (usize, &Vec<String>)| Facts {
+            withdrawal: self.withdrawal.and_then(|index| withdrawal(table.header(index), &row[index])),
+            withdrew_on: self.withdrawal.and_then(|index| earliest_day(&row[index])),
+            registered: places.get(index).copied().flatten(),
+            length: self.length.and_then(|index| figure(&row[index])),
         };
-        Ok(rows.iter().enumerate().map(of).collect())
+        Ok(rows.iter().enumerate().map(to_facts).collect())
     }
 }
 
@@ -100,7 +106,7 @@ fn earliest_day(cell: &str) -> Option<Date> {
     days(cell).into_iter().min()
 }
 
-fn is_denied(cell: &str) -> bool {
+fn is_negated(cell: &str) -> bool {
     ["не ", "not "].iter().any(|word| cell.to_lowercase().starts_with(word))
 }
 
@@ -110,27 +116,27 @@ fn withdrawal(header: &str, cell: &str) -> Option<Withdrawal> {
     let is_ticked = is_marked(cell) == Some(true) || !days(cell).is_empty() || has(cell, "round-word");
     let is_later = [header, cell]
         .into_iter()
-        .any(|text| has(text, "round-word") && (is_second_round(text) == Some(true) || has(text, "after-word")));
-    (!is_denied(cell) && (has(cell, "candidate-withdrew") || (has(header, "candidate-withdrew") && is_ticked)))
-        .then_some(if is_later { Withdrawal::BeforeTheRunoff } else { Withdrawal::BeforeTheVote })
+        .any(|text| has(text, "round-word") && (refers_to_second_round(text) == Some(true) || has(text, "after-word")));
+    (!is_negated(cell) && (has(cell, "candidate-withdrew") || (has(header, "candidate-withdrew") && is_ticked)))
+        .then_some(if is_later { Withdrawal::BeforeRunoff } else { Withdrawal::BeforeVote })
 }
 
-/// Each row's position in the order of registration, from the number or date in column `at`. Equal dates share a
-/// position, so that they break no tie.
-fn registration_order(list: &SideTable, rows: &[Vec<String>], at: usize) -> Result<Vec<Option<u64>>, Error> {
+/// Returns each row's position in the order of registration, from the number or date in column `index`. Equal dates
+/// share a position, so that they cannot break a tie.
+fn registration_order(table: &SideTable, rows: &[Vec<String>], index: usize) -> Result<Vec<Option<u64>>, Error> {
     let day = |cell: &str| {
         let days = days(cell);
         // Only dates with slashes may have the month first.
         if cell.contains('/') && days.first() != days.last() {
-            let why = msg!("date-ambiguous", cell = visible(cell));
-            return Err(list.wrong(why, msg!("hint-registration-format")));
+            let reason = msg!("date-ambiguous", cell = visible(cell));
+            return Err(table.error(reason, msg!("hint-registration-format")));
         }
         Ok(days.first().copied())
     };
-    let days: Vec<Option<Date>> = rows.iter().map(|row| day(&row[at])).collect::<Result<_, _>>()?;
-    let place = |(row, own): (&Vec<String>, &Option<Date>)| match own {
-        Some(own) => Some(1 + days.iter().flatten().filter(|other| *other < own).count() as u64),
-        None => figure(&row[at]),
+    let days: Vec<Option<Date>> = rows.iter().map(|row| day(&row[index])).collect::<Result<_, _>>()?;
+    let place = |(row, date): (&Vec<String>, &Option<Date>)| match date {
+        Some(date) => Some(1 + days.iter().flatten().filter(|other| *other < date).count() as u64),
+        None => figure(&row[index]),
     };
     Ok(rows.iter().zip(&days).map(place).collect())
 }

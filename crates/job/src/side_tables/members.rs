@@ -1,18 +1,19 @@
 //! Reads the table of a commission's members: one row each, with the name, the role and optionally a public key.
 
-use super::SideTable;
-use crate::names::visible;
-use saylau_ingest::import::{ImportError, words};
-use saylau_manifest::manifest::{CommissionFormat, MemberFormat, Name, unspanned};
-use saylau_tally::text::{Language, Text};
 use std::collections::BTreeSet;
 
 use saylau_i18n::message::{Message, ToMessage, msg};
+use saylau_ingest::import::{ImportError, words};
+use saylau_manifest::manifest::{CommissionFormat, MemberFormat, Name, unspanned};
 use saylau_record::public_key::PublicKey;
 use saylau_record::signers::read_usable;
 use saylau_sources::error::{Error, Spot};
 use saylau_sources::input::InputPath;
 use saylau_tally::commission::{Commission, Role};
+use saylau_tally::text::{Language, Text};
+
+use super::SideTable;
+use crate::names::visible;
 
 /// The members of a commission.
 pub struct Members {
@@ -45,27 +46,27 @@ impl Members {
     ///
     /// Returns an error if the table cannot be read, a member is invalid, or too few members have a key.
     pub fn read(path: &InputPath) -> Result<Self, ImportError> {
-        Ok(Self::of(SideTable::read_as(path, None)?)?)
+        Ok(Self::from_table(SideTable::read_as(path, None)?)?)
     }
 
-    pub(crate) fn of(list: SideTable) -> Result<Self, Error> {
-        let columns = MemberColumns::detect(&list)?;
+    pub(crate) fn from_table(table: SideTable) -> Result<Self, Error> {
+        let columns = MemberColumns::detect(&table)?;
         let mut all: Vec<Member> = Vec::new();
-        for (row, line) in list.rows.iter().zip(&list.lines).skip(usize::from(columns.has_header)) {
-            let member = columns.member(row, &list.path, &all).map_err(|(why, help)| {
+        for (row, line) in table.rows.iter().zip(&table.lines).skip(usize::from(columns.has_header)) {
+            let member = columns.member(row, &table.path, &all).map_err(|(reason, help)| {
                 // Do not show the key cell: it may hold a private key.
                 let text = columns.name(row);
-                list.wrong(why, help).spot(Spot { line: *line, span: 0..text.len(), text, cell: None })
+                table.error(reason, help).spot(Spot { line: *line, span: 0..text.len(), text, cell: None })
             })?;
             all.push(member);
         }
         let (members, keys) = (all.len() as u64, all.iter().filter(|member| !member.key.is_empty()).count() as u64);
         let must_sign = Commission::majority(members);
         if (1..must_sign).contains(&keys) {
-            let why = msg!("too-few-member-keys", must_sign, keys, members);
-            return Err(list.wrong(why, msg!("hint-keys-or-paper")));
+            let reason = msg!("too-few-member-keys", must_sign, keys, members);
+            return Err(table.error(reason, msg!("hint-keys-or-paper")));
         }
-        Ok(Self { title: list.title, all })
+        Ok(Self { title: table.title, all })
     }
 
     /// Returns the table `[commission]` of `election.toml`. `name` defaults to the title of the table.
@@ -83,7 +84,7 @@ impl Members {
         CommissionFormat { name: unspanned(Name(Text { kk, ru, en })), must_sign: None, member }
     }
 
-    /// The members' keys in OpenSSH's allowed-signers format, and the total number of members.
+    /// Returns the members' keys in OpenSSH's allowed-signers format, and the total number of members.
     pub fn allowed_signers(&self) -> (String, u64) {
         let with_keys = self.all.iter().zip(1_u64..).filter(|(member, _)| !member.key.is_empty());
         let lines: Vec<String> = with_keys.map(|(member, number)| format!("member-{number} {}", member.key)).collect();
@@ -92,44 +93,50 @@ impl Members {
 }
 
 impl MemberColumns {
-    fn detect(list: &SideTable) -> Result<Self, Error> {
-        let first = &list.rows[0];
-        let with = |at: usize, is: fn(&str) -> bool| list.rows.iter().filter(|row| is(&row[at])).count();
-        let roles = |at: &usize| with(*at, |cell| role(cell).is_some() && !is_key(cell));
+    fn detect(table: &SideTable) -> Result<Self, Error> {
+        let first = &table.rows[0];
+        let count =
+            |index: usize, predicate: fn(&str) -> bool| table.rows.iter().filter(|row| predicate(&row[index])).count();
+        let roles = |index: &usize| count(*index, |cell| role(cell).is_some() && !is_key(cell));
         let help = || msg!("hint-member-rows");
-        let merit = |at: &usize| (words::has(&first[*at], "member-role-header"), roles(at));
-        let role_at = list.columns().filter(|at| roles(at) > 0).max_by_key(merit);
-        let role_at = role_at.ok_or_else(|| list.wrong(msg!("role-column-missing"), help()))?;
-        let has_header = role(&first[role_at]).is_none()
+        let score = |index: &usize| (words::has(&first[*index], "member-role-header"), roles(index));
+        let role_column = table.columns().filter(|index| roles(index) > 0).max_by_key(score);
+        let role_column = role_column.ok_or_else(|| table.error(msg!("role-column-missing"), help()))?;
+        let has_header = role(&first[role_column]).is_none()
             && first.iter().any(|cell| {
                 ["name-header", "name-part-header", "member-role-header"]
                     .iter()
                     .any(|meaning| words::has(cell, meaning))
             });
-        let headed = |at: &usize, meaning| has_header && words::has(&first[*at], meaning);
-        let others = || list.columns().filter(|at| *at != role_at);
-        let key =
-            others().find(|at| with(*at, is_key) > 0).or_else(|| others().find(|at| headed(at, "member-key-header")));
-        let others = || others().filter(|at| Some(*at) != key);
-        let others = || others().filter(|at| !headed(at, "member-body-header"));
-        let mut names = if has_header { parts_of_name(list, others()) } else { Vec::new() };
+        let has_heading = |index: &usize, meaning| has_header && words::has(&first[*index], meaning);
+        let others = || table.columns().filter(|index| *index != role_column);
+        let key = others()
+            .find(|index| count(*index, is_key) > 0)
+            .or_else(|| others().find(|index| has_heading(index, "member-key-header")));
+        let others = || others().filter(|index| Some(*index) != key);
+        let others = || others().filter(|index| !has_heading(index, "member-body-header"));
+        let mut names = if has_header { parts_of_name(table, others()) } else { Vec::new() };
         if names.is_empty() {
-            let has_words = |at: &usize| 2 * with(*at, |cell| cell.contains(char::is_alphabetic)) > list.rows.len();
-            names.extend(others().find(|at| headed(at, "name-part-header")).or_else(|| others().find(has_words)));
+            let has_words =
+                |index: &usize| 2 * count(*index, |cell| cell.contains(char::is_alphabetic)) > table.rows.len();
+            names.extend(
+                others().find(|index| has_heading(index, "name-part-header")).or_else(|| others().find(has_words)),
+            );
         }
         if names.is_empty() {
-            return Err(list.wrong(msg!("member-column-missing"), help()));
+            return Err(table.error(msg!("member-column-missing"), help()));
         }
-        Ok(Self { names, role: role_at, key, has_header })
+        Ok(Self { names, role: role_column, key, has_header })
     }
 
     fn name(&self, row: &[String]) -> String {
-        let parts = self.names.iter().map(|at| row[*at].as_str()).filter(|part| part.contains(char::is_alphanumeric));
+        let parts =
+            self.names.iter().map(|index| row[*index].as_str()).filter(|part| part.contains(char::is_alphanumeric));
         visible(&parts.collect::<Vec<_>>().join(" "))
     }
 
     /// Parses one row into a member, checking it against the members `before` it. The error is a reason and a hint.
-    fn member(&self, row: &[String], table: &InputPath, before: &[Member]) -> Result<Member, (Message, Message)> {
+    fn member(&self, row: &[String], path: &InputPath, before: &[Member]) -> Result<Member, (Message, Message)> {
         let name = self.name(row);
         if name.is_empty() {
             return Err((msg!("member-name-missing"), msg!("hint-member-name")));
@@ -140,35 +147,36 @@ impl MemberColumns {
         if role == Role::Chairperson && before.iter().any(|other| other.role == role) {
             return Err((msg!("second-chairperson"), help));
         }
-        let Some(cell) = self.key.map(|at| &row[at]).filter(|cell| cell.contains(char::is_alphanumeric)) else {
+        let Some(cell) = self.key.map(|index| &row[index]).filter(|cell| cell.contains(char::is_alphanumeric)) else {
             return Ok(Member { name, role, key: String::new() });
         };
         let help = msg!("hint-key-cell");
-        let key = public_key(cell, table).map_err(|why| (why, help))?;
-        let holds_it =
+        let key = public_key(cell, path).map_err(|reason| (reason, help))?;
+        let has_key =
             |other: &&Member| PublicKey::read(&other.key).is_ok_and(|other| other.is_of_the_same_holder(&key));
-        match before.iter().find(holds_it) {
+        match before.iter().find(has_key) {
             Some(other) => Err((msg!("key-shared-with", member = other.name), msg!("hint-own-key"))),
             None => Ok(Member { name, role, key: key.line() }),
         }
     }
 }
 
-/// The columns whose headers name a person's name or a part of it, and nothing else: `user name` is none of them.
-fn parts_of_name(list: &SideTable, columns: impl Iterator<Item = usize>) -> Vec<usize> {
-    let header = |at: usize| list.rows[0][at].split('(').next().unwrap_or_default().trim();
-    let is_part = |at: &usize| {
-        let mut all = header(*at).split(|sign: char| !sign.is_alphabetic()).filter(|word| word.chars().count() > 1);
-        words::has(header(*at), "name-part-header")
+/// Returns the columns whose headers refer only to a person's name or a part of it. For example, `user name` is
+/// excluded.
+fn parts_of_name(table: &SideTable, columns: impl Iterator<Item = usize>) -> Vec<usize> {
+    let header = |index: usize| table.rows[0][index].split('(').next().unwrap_or_default().trim();
+    let is_part = |index: &usize| {
+        let mut all = header(*index).split(|c: char| !c.is_alphabetic()).filter(|word| word.chars().count() > 1);
+        words::has(header(*index), "name-part-header")
             && all.all(|word| words::has(word, "name-part-header") || words::has(word, "name-part-filler"))
     };
     let mut parts: Vec<usize> = columns.filter(is_part).collect();
-    // The same name in another language, as under `Name (kk)` and `Name (ru)`, is no further part of it.
+    // A translation of the name, as in `Name (kk)` and `Name (ru)`, is not another part of it.
     let mut seen = BTreeSet::new();
-    parts.retain(|at| seen.insert(header(*at)));
+    parts.retain(|index| seen.insert(header(*index)));
     parts
         .iter()
-        .find(|at| words::has(header(**at), "full-name-header"))
+        .find(|index| words::has(header(**index), "full-name-header"))
         .map_or_else(|| parts.clone(), |full| vec![*full])
 }
 
@@ -180,13 +188,13 @@ fn role(cell: &str) -> Option<Role> {
 }
 
 fn is_key(cell: &str) -> bool {
-    ["ssh-", "ecdsa-", "sk-", "-----"].iter().any(|begin| cell.starts_with(begin))
+    ["ssh-", "ecdsa-", "sk-", "-----"].iter().any(|prefix| cell.starts_with(prefix))
         || cell.to_lowercase().ends_with(".pub")
 }
 
-fn public_key(cell: &str, table: &InputPath) -> Result<PublicKey, Message> {
+fn public_key(cell: &str, path: &InputPath) -> Result<PublicKey, Message> {
     let is_line = cell.contains(" AAAA") || cell.starts_with("-----");
-    let file = table.store().at(table.with_file_name("")).join(cell);
+    let file = path.store().at(path.with_file_name("")).join(cell);
     let read = || {
         file.read()
             .map(|bytes| String::from_utf8_lossy(&bytes).into_owned())

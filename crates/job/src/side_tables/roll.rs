@@ -1,36 +1,46 @@
 //! Recognises a voter roll: a table with one row per voter instead of numbers of voters per place.
 
-use crate::names::visible;
+use std::collections::BTreeSet;
+
 use saylau_i18n::message::msg;
 use saylau_ingest::import::words::{self, has};
 use saylau_sources::error::Error;
 use saylau_sources::form;
-use std::collections::BTreeSet;
 
 use super::{SideTable, is_marked};
+use crate::names::visible;
 
-/// The index of the column that identifies each voter, or `None` if the table is not a roll.
-pub(crate) fn column(list: &SideTable) -> Option<usize> {
+/// Returns the index of the column that identifies each voter, or `None` if the table is not a roll.
+pub(crate) fn column(table: &SideTable) -> Option<usize> {
     let is_figure =
-        |at: usize| list.rows[1..].iter().all(|row| words::figure(row[at].trim_start_matches('+')).is_some());
+        |index: usize| table.rows[1..].iter().all(|row| words::figure(row[index].trim_start_matches('+')).is_some());
     // If every row has a yes or no for attendance, a number identifies one elector.
-    let is_ticked = presence(list).is_some_and(|at| list.rows[1..].iter().all(|row| is_present(&row[at]).is_some()));
-    let names_one = |at: &usize| {
-        let header = &list.rows[0][*at];
+    let is_ticked =
+        presence(table).is_some_and(|index| table.rows[1..].iter().all(|row| is_present(&row[index]).is_some()));
+    let identifies_voter = |index: &usize| {
+        let header = table.header(*index);
         has(header, "roll-header")
-            && !list.is_place(*at)
-            && (!is_figure(*at) || has(header, "identifier-header") || is_ticked)
+            && !table.is_place(*index)
+            && (!is_figure(*index) || has(header, "identifier-header") || is_ticked)
     };
-    let counts = |at: usize| {
-        is_figure(at) && !names_one(&at) && !list.is_place(at) && !list.is_row_number(at) && presence(list) != Some(at)
+    let is_count = |index: usize| {
+        is_figure(index)
+            && !identifies_voter(&index)
+            && !table.is_place(index)
+            && !table.is_row_number(index)
+            && presence(table) != Some(index)
     };
-    let numbered = || list.columns().find(|at| is_ticked && list.is_row_number(*at));
-    list.columns().find(names_one).or_else(numbered).filter(|_| list.rows.len() > 1 && !list.columns().any(counts))
+    let numbered = || table.columns().find(|index| is_ticked && table.is_row_number(*index));
+    table
+        .columns()
+        .find(identifies_voter)
+        .or_else(numbered)
+        .filter(|_| table.rows.len() > 1 && !table.columns().any(is_count))
 }
 
-/// The index of the attendance column, which says who or how many were present at a sitting.
-pub(crate) fn presence(list: &SideTable) -> Option<usize> {
-    list.columns().find(|at| has(&list.rows[0][*at], "elector-present"))
+/// Returns the index of the attendance column, which says who or how many were present at a sitting.
+pub(crate) fn presence(table: &SideTable) -> Option<usize> {
+    table.columns().find(|index| has(table.header(*index), "elector-present"))
 }
 
 /// Parses an attendance cell as present or absent; `None` if it says something else.
@@ -43,26 +53,26 @@ fn is_present(cell: &str) -> Option<bool> {
 }
 
 /// Returns everyone who may vote, or `None` if the table is not a roll.
-pub(crate) fn voters(list: &SideTable) -> Option<BTreeSet<String>> {
-    let (at, presence) = (column(list)?, presence(list));
-    let rows = list.rows[1..].iter().filter(|row| presence.is_none_or(|at| is_present(&row[at]) != Some(false)));
-    Some(rows.map(|row| form::voter([row[at].as_str()].into_iter())).collect())
+pub(crate) fn voters(table: &SideTable) -> Option<BTreeSet<String>> {
+    let (index, presence) = (column(table)?, presence(table));
+    let rows = table.rows[1..].iter().filter(|row| presence.is_none_or(|index| is_present(&row[index]) != Some(false)));
+    Some(rows.map(|row| form::voter([row[index].as_str()].into_iter())).collect())
 }
 
-/// Makes a roll summable: appends a `voters` column with 1 in every row, and rewrites the column `presence` as ones and
-/// zeros.
-pub(crate) fn with_voter_counts(mut list: SideTable, presence: Option<usize>) -> Result<SideTable, Error> {
-    if let Some(at) = presence {
-        for row in 1..list.rows.len() {
-            let Some(is_present) = is_present(&list.rows[row][at]) else {
-                let why = msg!("present-cell-invalid", cell = visible(&list.rows[row][at]));
-                return Err(list.wrong(why, msg!("hint-yes-or-no", line = list.lines[row])));
+/// Converts a roll into a table that can be summed: appends a `voters` column with 1 in every row, and rewrites the
+/// column `presence` as ones and zeros.
+pub(crate) fn with_voter_counts(mut table: SideTable, presence: Option<usize>) -> Result<SideTable, Error> {
+    if let Some(index) = presence {
+        for row in 1..table.rows.len() {
+            let Some(is_present) = is_present(&table.rows[row][index]) else {
+                let reason = msg!("present-cell-invalid", cell = visible(&table.rows[row][index]));
+                return Err(table.error(reason, msg!("hint-yes-or-no", line = table.lines[row])));
             };
-            list.rows[row][at] = u8::from(is_present).to_string();
+            table.rows[row][index] = u8::from(is_present).to_string();
         }
     }
-    for (at, row) in list.rows.iter_mut().enumerate() {
-        row.push(if at == 0 { "voters" } else { "1" }.to_owned());
+    for (index, row) in table.rows.iter_mut().enumerate() {
+        row.push(if index == 0 { "voters" } else { "1" }.to_owned());
     }
-    Ok(list)
+    Ok(table)
 }

@@ -1,7 +1,7 @@
 //! Handles submitted forms. A successful one redirects, so that a reload does not repeat it.
 
 use saylau_i18n::message::Message;
-use saylau_job::announced;
+use saylau_job::announced_commission;
 use saylau_record::digest::sha256;
 use saylau_tally::count::Account;
 use saylau_tally::outcome::DecisionKind;
@@ -258,7 +258,7 @@ fn set_up(desk: &mut Desk, request: &Request, user: &Person, words: &Words) -> R
         let warnings = suspicious_stations(&definition.stations, words);
         let frame = frame(desk, request, words, Some(user), None);
         let toml = files.iter().flatten().find(|(name, _)| name == "election.toml");
-        let announced = toml.and_then(|(name, toml)| announced(name, toml.as_bytes()).ok()?);
+        let announced = toml.and_then(|(name, toml)| announced_commission(name, toml.as_bytes()).ok()?);
         let review = Review::new(frame, &definition, &people, warnings, form);
         return html(&review.signed_by(announced.as_ref().map(|one| &one.commission)));
     }

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use jiff::civil::Date;
 use saylau_i18n::tr;
-use saylau_job::{Beginning, NewContest, NewMember, NewOption, NewStation, Signatories};
+use saylau_job::{ElectionSetup, NewContest, NewMember, NewOption, NewStation, Signatories};
 use saylau_tally::Kind;
 use saylau_tally::election::Election;
 use saylau_tally::text::Id;
@@ -58,7 +58,7 @@ fn new_station(cells: Vec<String>) -> NewStation {
 }
 
 /// Parses the election from the form.
-pub(super) fn election(form: &Fields, words: &Words) -> Result<Beginning, Failure> {
+pub(super) fn election(form: &Fields, words: &Words) -> Result<ElectionSetup, Failure> {
     let date: Date = form.get("date").parse().map_err(|_| Error::InvalidDate)?;
     let title = form.get("title").trim().to_owned();
     let contest = |number: usize| {
@@ -83,7 +83,7 @@ pub(super) fn election(form: &Fields, words: &Words) -> Result<Beginning, Failur
         let mut cells = cells.into_iter();
         NewMember { name: cells.next().unwrap_or_default(), key: cells.next().unwrap_or_default() }
     };
-    Ok(Beginning {
+    Ok(ElectionSetup {
         date,
         contests: CONTESTS.filter_map(contest).collect(),
         stations: rows(form.get("stations")).map(|(_, cells)| new_station(cells)).collect(),
@@ -139,7 +139,7 @@ pub(super) fn errors(form: &Fields, words: &Words) -> Vec<String> {
 /// Returns an error if the deputy chair is not a member or has another office.
 fn check_deputy(form: &Fields, words: &Words) -> Option<String> {
     let (Signatories { deputy, secretary, .. }, election) = (signatories(form), election(form, words).ok()?);
-    let is_free = election.member_called(&deputy).is_some_and(|at| Some(at) != election.member_called(&secretary));
+    let is_free = election.find_member(&deputy).is_some_and(|at| Some(at) != election.find_member(&secretary));
     (!deputy.is_empty() && !is_free).then(|| tr!(words, "desk-setup-no-deputy", name = deputy))
 }
 

@@ -1,17 +1,17 @@
 //! Reads a table of control figures.
 
-use crate::names::visible;
-use crate::request::{FIGURES, Request};
-use crate::side_tables::{SideTable, is_second_round};
 use saylau_i18n::message::{Message, msg};
 use saylau_ingest::import::{ImportError, Role, words};
 use saylau_tally::count::Account;
 
 use super::Row;
+use crate::names::visible;
+use crate::request::{FIGURES, Request};
+use crate::side_tables::{SideTable, refers_to_second_round};
 
 const HEADERS: Message = msg!("hint-control-columns");
 
-/// What the column under a header holds.
+/// Returns the key of the column with this header, or `None` if the header is not recognised.
 fn key(header: &str) -> Option<&'static str> {
     if words::is(header, "stations-header") {
         return Some("stations");
@@ -28,18 +28,22 @@ fn key(header: &str) -> Option<&'static str> {
     }
 }
 
-pub(super) fn rows(list: &SideTable, request: &Request) -> Result<Vec<Row>, ImportError> {
-    let columns: Vec<(usize, &str)> = list.columns().filter_map(|at| Some((at, key(&list.rows[0][at])?))).collect();
+pub(super) fn rows(table: &SideTable, request: &Request) -> Result<Vec<Row>, ImportError> {
+    let columns: Vec<(usize, &str)> =
+        table.columns().filter_map(|index| Some((index, key(table.header(index))?))).collect();
     let mut rows = Vec::new();
-    for (cells, line) in list.rows.iter().zip(&list.lines).skip(1) {
+    for (cells, line) in table.rows.iter().zip(&table.lines).skip(1) {
         let mut row = Row::default();
-        for &(at, key) in columns.iter().filter(|(at, _)| !cells[*at].is_empty()) {
-            let (cell, header) = (visible(&cells[at]), visible(&list.rows[0][at]));
-            let unclear = || list.wrong(msg!("control-cell-invalid", cell, header, line), msg!("hint-correct-file"));
+        for &(index, key) in columns.iter().filter(|(index, _)| !cells[*index].is_empty()) {
+            let (cell, header) = (visible(&cells[index]), visible(table.header(index)));
+            let cell_error =
+                || table.error(msg!("control-cell-invalid", cell, header, line), msg!("hint-correct-file"));
             match key {
-                _ if FIGURES.contains(&key) => _ = row.figures.insert(key, words::figure(&cell).ok_or_else(unclear)?),
+                _ if FIGURES.contains(&key) => {
+                    row.figures.insert(key, words::figure(&cell).ok_or_else(cell_error)?);
+                }
                 _ if words::says_total(&cell) => {}
-                "round" => row.is_second = Some(is_second_round(&cell).ok_or_else(unclear)?),
+                "round" => row.is_second_round = Some(refers_to_second_round(&cell).ok_or_else(cell_error)?),
                 "contest" => row.contest = Some(cell),
                 _ => _ = row.places.insert(key, cell),
             }
@@ -47,11 +51,11 @@ pub(super) fn rows(list: &SideTable, request: &Request) -> Result<Vec<Row>, Impo
         rows.push(row);
     }
     if rows.iter().all(|row| row.figures.is_empty()) {
-        return Err(list.wrong(msg!("control-table-empty"), HEADERS).into());
+        return Err(table.error(msg!("control-table-empty"), HEADERS).into());
     }
     if rows.len() > 1 && columns.iter().all(|(_, key)| FIGURES.contains(key)) {
-        return Err(list.wrong(msg!("control-key-missing"), HEADERS).into());
+        return Err(table.error(msg!("control-key-missing"), HEADERS).into());
     }
-    list.check_unused(&columns.iter().map(|(at, _)| *at).collect::<Vec<_>>(), request)?;
+    table.check_unused(&columns.iter().map(|(index, _)| *index).collect::<Vec<_>>(), request)?;
     Ok(rows)
 }

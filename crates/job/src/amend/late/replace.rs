@@ -5,19 +5,19 @@ use std::collections::BTreeMap;
 use saylau_tally::count::Account;
 use saylau_tally::text::Id;
 
-use super::papers::Adopted;
+use super::papers::MappedContest;
 use super::stations::Replaced;
 use crate::amend::Editor;
 use crate::request::Decisions;
 
 impl Editor<'_> {
     /// Returns a row of the corrections table for each figure that differs in the `replaced` stations.
-    pub(super) fn corrections_for(&self, adopted: &Adopted, replaced: &[Replaced]) -> Vec<[String; 9]> {
+    pub(super) fn corrections_for(&self, mapped: &MappedContest, replaced: &[Replaced]) -> Vec<[String; 9]> {
         let Decisions { day, author, reason, .. } = self.request.decisions;
         let mut rows = Vec::new();
         for (old, new) in replaced {
-            let paper = adopted.target.constituency(&old.constituency);
-            let Some((paper, (_, ids))) = paper.zip(adopted.papers.get(&new.constituency)) else { continue };
+            let paper = mapped.target.constituency(&old.constituency);
+            let Some((paper, (_, ids))) = paper.zip(mapped.papers.get(&new.constituency)) else { continue };
             let new_votes: BTreeMap<&Id, u64> = ids.iter().zip(new.count.votes.iter().copied()).collect();
             let votes = paper.options.iter().enumerate().map(|(index, option)| {
                 let (old, new) = (old.count.votes.get(index), new_votes.get(&option.id));
@@ -30,13 +30,13 @@ impl Editor<'_> {
                 (Account::OnList, _, None) | (Account::Invalid, None, Some(0)) => None,
                 _ => Some((account.name(), old, new)),
             });
-            let is_divided = adopted.target.constituencies.len() > 1;
+            let is_divided = mapped.target.constituencies.len() > 1;
             for (figure, before, after) in votes.chain(accounts).filter(|(_, before, after)| before != after) {
                 rows.push([
                     day.map_or_default(|day| day.to_string()),
                     author.clone().unwrap_or_default(),
                     reason.clone().unwrap_or_default(),
-                    adopted.target.id.to_string(),
+                    mapped.target.id.to_string(),
                     old.station.to_string(),
                     figure.to_owned(),
                     before.map_or_default(|figure| figure.to_string()),

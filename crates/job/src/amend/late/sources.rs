@@ -9,11 +9,11 @@ use saylau_tally::text::Id;
 use toml_edit::{Array, InlineTable, Item, Table, Value, value};
 
 use super::Addition;
-use super::papers::Adopted;
+use super::papers::MappedContest;
 use crate::amend::Editor;
-use crate::amend::text::{ElectionText, inner, is_of_totals, push_unique, text_of};
+use crate::amend::text::{ElectionText, column_key, get_str, get_table_mut, is_totals_source, push_unique};
 
-/// The value of `--confirm` that says that each station numbers its own ballots.
+/// The `--confirm` value which states that each station numbers its ballots separately.
 const NUMBERS_RESTART: &str = "ballot-repeated=stations";
 
 /// Returns the value of a key of `[source.columns]`.
@@ -25,42 +25,42 @@ pub(super) fn column<'t>(source: &'t Table, key: &str) -> Option<&'t Value> {
 pub(super) fn items(value: Option<&Value>) -> Vec<Value> {
     match value {
         Some(Value::Array(array)) => array.iter().cloned().collect(),
-        one => one.into_iter().cloned().collect(),
+        value => value.into_iter().cloned().collect(),
     }
 }
 
 pub(super) fn set_columns(source: &mut Table, key: &str, columns: Vec<Value>) {
-    if let Some(table) = inner(source, "columns") {
+    if let Some(table) = get_table_mut(source, "columns") {
         table.insert(key, value(Array::from_iter(columns)));
     }
 }
 
-fn is_of_ballots(source: &Table) -> bool {
-    text_of(source, "kind") == Some("ballots")
+fn is_ballots_source(source: &Table) -> bool {
+    get_str(source, "kind") == Some("ballots")
 }
 
 /// Returns the sources that a contest is counted from.
-pub(super) fn counted<'t>(text: &'t mut ElectionText, contest: &'t Id) -> impl Iterator<Item = &'t mut Table> {
+pub(super) fn counted_sources<'t>(text: &'t mut ElectionText, contest: &'t Id) -> impl Iterator<Item = &'t mut Table> {
     text.sources(contest).filter(|source| {
         let named = source.get("contests").and_then(Item::as_table_like);
-        text_of(source, "use").is_none_or(|purpose| purpose == "count")
+        get_str(source, "use").is_none_or(|purpose| purpose == "count")
             && named.is_none_or(|named| named.iter().any(|(_, id)| id.as_str() == Some(contest.as_str())))
     })
 }
 
 /// Returns `true` if the contest counts a table of totals.
 pub(super) fn has_totals(text: &mut ElectionText, contest: &Id) -> bool {
-    counted(text, contest).any(|source| !is_of_ballots(source))
+    counted_sources(text, contest).any(|source| !is_ballots_source(source))
 }
 
-/// Makes a source pass over the rows of `stations`. Returns `false` if no single column names its stations.
-pub(super) fn leave_out(source: &mut Table, stations: &BTreeSet<&Id>) -> bool {
+/// Makes a source skip the rows of `stations`. Returns `false` if its stations are not named by a single column.
+pub(super) fn skip_stations(source: &mut Table, stations: &BTreeSet<&Id>) -> bool {
     let [station] = &items(column(source, "station"))[..] else { return false };
-    let Some(key) = station.as_str().map(str::to_owned).or_else(|| Some(station.as_integer()?.to_string())) else {
+    let Some(key) = column_key(station) else {
         return false;
     };
     let names = stations.iter().map(|station| Value::from(station.as_str()));
-    if is_of_totals(source) {
+    if is_totals_source(source) {
         drop_rows(source, &key, names);
     } else {
         let rule = InlineTable::from_iter([("column", station.clone()), ("equals", Array::from_iter(names).into())]);
@@ -70,7 +70,8 @@ pub(super) fn leave_out(source: &mut Table, stations: &BTreeSet<&Id>) -> bool {
     true
 }
 
-/// Makes a source pass over its rows of totals, which the importer has checked and which include rows that are left out.
+/// Makes a source skip its total rows. The importer has already checked them, and they include rows that are now
+/// skipped.
 pub(super) fn drop_totals(source: &mut Table) {
     let Some(totals) = source.remove("total") else { return };
     for (key, cells) in totals.as_table_like().into_iter().flat_map(toml_edit::TableLike::iter) {
@@ -80,7 +81,7 @@ pub(super) fn drop_totals(source: &mut Table) {
 
 fn drop_rows(source: &mut Table, column: &str, cells: impl Iterator<Item = Value>) {
     source.entry("drop").or_insert(value(InlineTable::new()));
-    if let Some(rules) = inner(source, "drop") {
+    if let Some(rules) = get_table_mut(source, "drop") {
         let earlier = items(rules.get(column).and_then(Item::as_value));
         rules.insert(column, value(earlier.into_iter().chain(cells).collect::<Array>()));
     }
@@ -92,16 +93,20 @@ fn weight_decimals(source: &Table) -> Option<i64> {
 
 impl Editor<'_> {
     /// Reconciles the settings that must agree in all sources of a contest.
-    pub(super) fn fit_sources(&mut self, addition: &mut Addition, adopted: &Adopted) -> Result<(), ImportError> {
-        let (own, target) = (&adopted.own, &adopted.target.id);
+    pub(super) fn reconcile_sources(
+        &mut self,
+        addition: &mut Addition,
+        mapped: &MappedContest,
+    ) -> Result<(), ImportError> {
+        let (incoming, target) = (&mapped.incoming, &mapped.target.id);
         let is_restart_confirmed = self.request.reading.confirmed.iter().any(|entry| entry == NUMBERS_RESTART);
         let text = self.text_mut()?;
-        let stored: Vec<Table> = counted(text, target).map(|source| source.clone()).collect();
+        let stored: Vec<Table> = counted_sources(text, target).map(|source| source.clone()).collect();
         let numbers_restart = is_restart_confirmed || stored.iter().any(|old| column(old, "ballot_within").is_some());
         let decimals = stored.iter().find_map(weight_decimals);
-        for source in counted(&mut addition.text, own) {
+        for source in counted_sources(&mut addition.text, incoming) {
             match (weight_decimals(source), decimals) {
-                (Some(own), Some(decimals)) if own <= decimals => source["weight"]["decimals"] = value(decimals),
+                (Some(found), Some(decimals)) if found <= decimals => source["weight"]["decimals"] = value(decimals),
                 (None, None) => {}
                 _ => {
                     let file = &addition.file;
@@ -115,20 +120,20 @@ impl Editor<'_> {
             }
         }
 
-        // Totals may stand beside ballots, since the two have no station in common.
-        let has_own_totals = has_totals(&mut addition.text, own);
-        let has_ballots =
-            stored.iter().any(is_of_ballots) || counted(&mut addition.text, own).any(|source| is_of_ballots(source));
-        for source in counted(text, target).chain(counted(&mut addition.text, own)) {
-            if has_ballots && is_of_totals(source) {
+        // Totals may be counted alongside ballots, because they have no station in common.
+        let has_incoming_totals = has_totals(&mut addition.text, incoming);
+        let has_ballots = stored.iter().any(is_ballots_source)
+            || counted_sources(&mut addition.text, incoming).any(|source| is_ballots_source(source));
+        for source in counted_sources(text, target).chain(counted_sources(&mut addition.text, incoming)) {
+            if has_ballots && is_totals_source(source) {
                 source.insert("beside_ballots", value(true));
             }
         }
-        let (of_files, contest) = (addition.text.contest(own), text.contest(target));
-        if has_own_totals && stored.iter().all(is_of_ballots) {
-            contest.extend(of_files.get("unstated_invalid").cloned().map(|item| ("unstated_invalid", item)));
+        let (incoming_table, contest) = (addition.text.contest(incoming), text.contest(target));
+        if has_incoming_totals && stored.iter().all(is_ballots_source) {
+            contest.extend(incoming_table.get("unstated_invalid").cloned().map(|item| ("unstated_invalid", item)));
         }
-        if items(of_files.get("assumed").and_then(Item::as_value))
+        if items(incoming_table.get("assumed").and_then(Item::as_value))
             .iter()
             .any(|entry| entry.as_str() == Some("no-repeats"))
         {
@@ -137,11 +142,11 @@ impl Editor<'_> {
         Ok(())
     }
 
-    /// Asks about late ballots that have the numbers of others, although they are of other stations.
+    /// Asks about late ballots whose numbers duplicate those of ballots from other stations.
     pub(super) fn ask_about_ballot_numbers(&self) -> Result<(), ImportError> {
         let text = msg!("ask-reused-numbers");
         let advice = Answer::advice(msg!("hint-remove-same-ballots"));
         let place = self.plan.files.last().map_or_default(|(path, _)| path.display().to_string());
-        self.request.doubt(NUMBERS_RESTART, Question::new(Check::BallotRepeated, place, text, [advice]))
+        self.request.ask_unless_confirmed(NUMBERS_RESTART, Question::new(Check::BallotRepeated, place, text, [advice]))
     }
 }

@@ -1,79 +1,82 @@
-//! Makes an election of the signed results of lower commissions, and adds later ones to its folder.
+//! Builds an election from the signed results of lower commissions, and adds later results to its folder.
 //!
-//! Only a result that counts shapes the ballot papers. Every result is listed, and the count says why one does not count.
+//! Only valid results contribute to the ballot papers. Invalid results are listed too, so that the count can report why
+//! they were rejected.
 
-mod arrived;
+mod combined;
 mod commissions;
 mod options;
-mod whole;
+mod submissions;
 mod write;
 
-use crate::plan::Plan;
-use crate::request::{Request, ask, law_format, refused};
-use crate::signed_results::is_result;
-use crate::signed_results::results_in;
-use saylau_ingest::checks::Check;
-use saylau_ingest::import::{Answer, Argument, ImportError};
-use saylau_manifest::manifest::{ElectionFormat, Name, unspanned};
 use std::collections::BTreeSet;
 
-use crate::below::Received;
 use saylau_i18n::message::msg;
+use saylau_ingest::checks::Check;
+use saylau_ingest::import::{Answer, Argument, ImportError};
 use saylau_manifest::LowerCommission;
+use saylau_manifest::manifest::{ElectionFormat, Name, unspanned};
 use saylau_sources::input::InputPath;
 use saylau_tally::Threshold;
-use saylau_tally::election::Election as Model;
+use saylau_tally::election::Election;
 use saylau_tally::finding::Code;
 use saylau_tally::law::Edition;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Language, Text};
 use toml_edit::{InlineTable, Table, value};
 
-use self::arrived::Arrived;
-use self::whole::{Renamed, Whole, is_alike};
-use super::text::{ElectionText, tables, text_of};
-use super::{Editor, is_second};
+use self::combined::{CombinedElection, Renamed, is_alike};
+use self::submissions::Submission;
+use super::Editor;
+use super::text::ElectionText;
+use crate::amend::text::{get_str, has_values};
+use crate::contests::is_second_round;
+use crate::lower_results::PartResult;
+use crate::paths::is_election_folder;
+use crate::plan::Plan;
+use crate::request::{Request, ask, law_format, option_error};
+use crate::signed_results::{is_result, results_in};
 
-/// Whether a request is for adding up results.
-pub(crate) fn are_given(request: &Request) -> bool {
-    !request.levels.lower_commissions.is_empty() || request.paths.iter().any(is_result)
+/// Returns `true` if the request combines the results of lower commissions.
+pub(crate) fn is_requested(request: &Request) -> bool {
+    !request.hierarchy.lower_commissions.is_empty() || request.paths.iter().any(is_result)
 }
 
-/// Drafts and counts the election that the request's results are parts of.
+/// Drafts and counts the election that combines the request's results.
 pub(crate) fn plan(request: &Request) -> Result<Plan, ImportError> {
     let about = request.paths[0].display().to_string();
-    if request.levels.lower_commissions.is_empty() {
+    if request.hierarchy.lower_commissions.is_empty() {
         let meaning = msg!("choice-published-members");
         let answer = Answer::new([Argument::placeholder("lower-commissions", "FILE")], meaning);
         return Err(ask(Check::Reading, about, msg!("ask-part-signers"), [answer]));
     }
     let commissions = commissions::published(request)?;
-    let mut all = arrived::all(request.paths, request, &commissions)?;
+    let mut all = submissions::read_all(request.paths, request, &commissions)?;
     let given = all.len();
-    arrived::drop_superseded(&mut all);
-    // The count needs some ballot paper to say why nothing counts.
-    if all.iter().all(|one| !one.is_signed) {
-        for one in &mut all {
-            one.is_signed = true;
+    submissions::drop_superseded(&mut all);
+    // The count needs at least one ballot paper to report why every result was rejected.
+    if all.iter().all(|submission| !submission.is_signed) {
+        for submission in &mut all {
+            submission.is_signed = true;
         }
     }
-    let signed: Vec<&Received> = all
+    let signed: Vec<&PartResult> = all
         .iter()
-        .filter(|one| one.is_signed && !one.is_runoff)
-        .filter_map(|one| Some(&one.read.as_ref()?.0))
+        .filter(|submission| submission.is_signed && !submission.is_runoff)
+        .filter_map(|submission| Some(&submission.parsed.as_ref()?.0))
         .collect();
-    let nothing = || ImportError::Usage(msg!("with-detail", text = about, detail = msg!("no-matching-results")));
-    let model = &typical(&signed, request).ok_or_else(nothing)?.record.election;
-    let part = request.levels.part.as_ref();
-    let empty = Model {
+    let no_match_error = || ImportError::Usage(msg!("with-detail", text = about, detail = msg!("no-matching-results")));
+    let model = &representative(&signed, request).ok_or_else(no_match_error)?.record.election;
+    let part = request.hierarchy.part.as_ref();
+    let empty = Election {
         part: part.map(Text::same),
         regions: Vec::new(),
         parties: Vec::new(),
         contests: Vec::new().into(),
         ..model.clone()
     };
-    // A draft is called after its first file, which says nothing of the whole.
-    let is_shared = signed.len() > 1 && signed.iter().all(|one| one.record.election.id == model.id);
+    // A draft's ID comes from its first file name, so it suits the combined election only if all parts share it.
+    let is_shared = signed.len() > 1 && signed.iter().all(|result| result.record.election.id == model.id);
     let id = if is_shared { model.id.to_string() } else { format!("election-{}", model.date) };
     let id = request.choices.id.clone().unwrap_or(id);
     let title = request.choices.title.as_ref().map_or_else(|| title(model, &signed, &id), Text::same);
@@ -84,7 +87,7 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, ImportError> {
         ..ElectionFormat::new(id, model.date, title)
     };
     let (mut text, mut files) = (ElectionText::parse(&manifest.to_toml())?, Vec::new());
-    enter(&all, &mut Whole::new(empty, [].into(), request), (&mut text, &mut files), request)?;
+    add_results(&all, &mut CombinedElection::new(empty, [].into(), request), (&mut text, &mut files), request)?;
 
     let toml = text.to_string();
     let count = request.digests.load(&toml, &files, &request.options);
@@ -93,50 +96,54 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, ImportError> {
     Editor::amend(plan, request)
 }
 
-/// A result of the kind and the day that were stated, or else of the day that most first rounds have.
-fn typical<'r>(signed: &[&'r Received], request: &Request) -> Option<&'r Received> {
-    let meant = signed
-        .iter()
-        .copied()
-        .filter(|one| is_meant(one, request) && request.day.is_none_or(|day| day == one.record.election.date));
-    meant.rev().max_by_key(|one| {
-        let Model { date, contests, .. } = &one.record.election;
-        (!contests.iter().all(is_second), signed.iter().filter(|other| other.record.election.date == *date).count())
+/// Picks a representative result. It matches the kind and date if they are specified, and otherwise has the most common
+/// date, with first rounds preferred.
+fn representative<'r>(signed: &[&'r PartResult], request: &Request) -> Option<&'r PartResult> {
+    let matching = signed.iter().copied().filter(|result| {
+        matches_request(result, request) && request.day.is_none_or(|day| day == result.record.election.date)
+    });
+    matching.rev().max_by_key(|result| {
+        let Election { date, contests, .. } = &result.record.election;
+        (
+            !contests.iter().all(is_second_round),
+            signed.iter().filter(|other| other.record.election.date == *date).count(),
+        )
     })
 }
 
-fn is_meant(received: &Received, request: &Request) -> bool {
-    received.record.election.contests.iter().all(|contest| options::is_meant(contest, request))
+fn matches_request(received: &PartResult, request: &Request) -> bool {
+    received.record.election.contests.iter().all(|contest| options::matches_request(contest, request))
 }
 
-/// What a result says that it rests on.
-fn premise<'r>(received: &'r Received, key: &str) -> Option<&'r str> {
+/// Returns the value of `key` in a result's `rests-on` finding.
+fn premise<'r>(received: &'r PartResult, key: &str) -> Option<&'r str> {
     received.record.listed(Code::RestsOn).next()?.text(key)
 }
 
-/// The title that all parts share, unless it names one of them. Otherwise `id`, for which reports say what is elected.
-fn title(model: &Model, signed: &[&Received], id: &str) -> Text {
-    let is_shared = signed.iter().all(|one| one.record.election.title == model.title);
+/// Returns the title that all parts share, unless it names one of them. Otherwise returns `id`, which reports replace
+/// with a description of what is elected.
+fn title(model: &Election, signed: &[&PartResult], id: &str) -> Text {
+    let is_shared = signed.iter().all(|result| result.record.election.title == model.title);
     let english = model.title.get(Language::English);
     let names_part = signed.len() == 1 && signed[0].part().is_some_and(|part| english.contains(part));
     if is_shared && !names_part { model.title.clone() } else { Text::same(id) }
 }
 
-/// The edition of the law that is named here, or else by the parts.
-fn edition(signed: &[&Received], request: &Request) -> Result<Option<&'static Edition>, ImportError> {
-    if request.edition.is_some() || !signed.iter().any(|one| one.record.is_what_if()) {
+/// Returns the edition of the law chosen by the request, or else the one chosen by the parts.
+fn edition(signed: &[&PartResult], request: &Request) -> Result<Option<&'static Edition>, ImportError> {
+    if request.edition.is_some() || !signed.iter().any(|result| result.record.is_what_if()) {
         return Ok(request.edition);
     }
-    let used: BTreeSet<&str> = signed.iter().map(|one| one.record.edition.name.as_str()).collect();
+    let used: BTreeSet<&str> = signed.iter().map(|result| result.record.edition.name.as_str()).collect();
     if used.len() > 1 {
         return Err(ImportError::Usage(msg!("parts-differ-law")));
     }
     Ok(used.first().and_then(|name| Edition::named(name)))
 }
 
-/// The quorum that is stated here, or else by the parts.
-fn quorum(signed: &[&Received], request: &Request) -> Result<Option<Threshold>, ImportError> {
-    let mut stated: Vec<Threshold> = signed.iter().filter_map(|one| one.record.election.quorum()).collect();
+/// Returns the quorum set by the request, or else the one set by the parts.
+fn quorum(signed: &[&PartResult], request: &Request) -> Result<Option<Threshold>, ImportError> {
+    let mut stated: Vec<Threshold> = signed.iter().filter_map(|result| result.record.election.quorum()).collect();
     stated.dedup();
     if stated.len() > 1 && request.quorum.is_none() {
         return Err(ImportError::Usage(msg!("parts-differ-quorum")));
@@ -144,120 +151,119 @@ fn quorum(signed: &[&Received], request: &Request) -> Result<Option<Threshold>, 
     Ok(request.quorum.or(stated.first().copied()))
 }
 
-/// Adds results to the `whole`, and to the text and the files of its folder.
-fn enter(
-    all: &[Arrived],
-    whole: &mut Whole,
+/// Adds results to the `combined` election, and to the text and files of its folder.
+fn add_results(
+    all: &[Submission],
+    combined: &mut CombinedElection,
     (text, files): (&mut ElectionText, &mut Vec<(InputPath, String)>),
     request: &Request,
 ) -> Result<(), ImportError> {
-    options::ensure_used(request)?;
-    let (before, mut unused) = (whole.election.clone(), request.reading.same.clone());
+    options::reject_ignored(request)?;
+    let (before, mut unused) = (combined.election.clone(), request.reading.same.clone());
     let mut taken =
         files.iter().filter_map(|(_, name)| Some(name.strip_suffix("/record.json")?.to_lowercase())).collect();
-    for one in all {
+    for submission in all {
         let mut renamed = Renamed::default();
-        if let Some((received, commission)) = &one.read {
+        if let Some((received, commission)) = &submission.parsed {
             renamed.names.insert(received.part().unwrap_or_default().to_owned(), commission.part.to_string());
-            if one.is_signed && is_meant(received, request) {
-                whole.add(received, one.is_runoff, &mut renamed)?;
-                enter_reading(received, text);
+            if submission.is_signed && matches_request(received, request) {
+                combined.add(received, submission.is_runoff, &mut renamed)?;
+                record_guesses(received, text);
             }
         }
-        unused.retain(|(written, _)| one.is_signed && !renamed.names.keys().any(|name| is_alike(name, written)));
+        unused.retain(|(written, _)| submission.is_signed && !renamed.names.keys().any(|name| is_alike(name, written)));
         let mut table = Table::from_iter([
-            ("result", value(one.put(&mut taken, files))),
+            ("result", value(submission.add_files(&mut taken, files))),
             ("revision", value(saylau_manifest::PartFlags::LATEST.cast_signed())),
         ]);
         for (key, names) in [("contests", renamed.contests), ("names", renamed.names)] {
             let others: InlineTable = names.into_iter().filter(|(theirs, ours)| theirs != ours).collect();
             table.extend((!others.is_empty()).then_some((key, others)));
         }
-        tables(text.root(), "below").push(table);
+        text.tables("below").push(table);
     }
     if let Some((written, name)) = unused.first().filter(|_| !all.is_empty()) {
-        return Err(refused(&Argument::same(written, name).to_string(), msg!("part-name-unknown")));
+        return Err(option_error(&Argument::same(written, name).to_string(), msg!("part-name-unknown")));
     }
-    if request.hints.second_date.is_some() && whole.days.is_empty() {
-        return Err(refused("--second-date", msg!("no-runoff-parts")));
+    if request.details.second_date.is_some() && combined.days.is_empty() {
+        return Err(option_error("--second-date", msg!("no-runoff-parts")));
     }
-    for commission in tables(text.root(), "lower_commission").iter_mut().filter(|_| !request.reading.columns.is_empty())
-    {
+    for commission in text.tables("lower_commission").iter_mut().filter(|_| !request.reading.columns.is_empty()) {
         commission.insert("own_numbers", value(true));
     }
-    whole.write(&before, text);
-    options::ensure_listed(&whole.election.contests, request)
+    combined.write(&before, text);
+    options::check_listed(&combined.election.contests, request)
 }
 
-/// The whole rests on every guess that a part made.
-fn enter_reading(received: &Received, text: &mut ElectionText) {
+/// Records the guesses made while reading a part, because the combined result depends on them.
+fn record_guesses(received: &PartResult, text: &mut ElectionText) {
     let columns = premise(received, "columns").filter(|columns| *columns == "guessed").unwrap_or("stated");
     let paper = premise(received, "ballot_paper").filter(|paper| *paper == "as-found").unwrap_or("given");
-    let (keys, readings) = ([("columns", columns), ("ballot_paper", paper)], tables(text.root(), "reading"));
-    if !readings.iter().any(|known| keys.iter().all(|(key, said)| text_of(known, key) == Some(said))) {
+    let (keys, readings) = ([("columns", columns), ("ballot_paper", paper)], text.tables("reading"));
+    if !readings.iter().any(|known| has_values(known, &keys)) {
         readings.push(Table::from_iter(keys));
     }
 }
 
 impl Plan {
-    /// Whether it adds up the results of lower commissions.
+    /// Returns `true` if the plan combines the results of lower commissions.
     pub(crate) fn has_lower_commissions(&self) -> bool {
         !commissions::stored(&self.toml).is_empty()
     }
 }
 
 impl Editor<'_> {
-    /// Adds the results that are named beside a stored election, each in the place of the one that it supersedes.
-    pub(super) fn enter_results(&mut self) -> Result<(), ImportError> {
+    /// Adds the results that were passed along with a stored election. Each replaces the result that it supersedes.
+    pub(super) fn apply_results(&mut self) -> Result<(), ImportError> {
         let request = self.request;
         if !self.plan.is_stored {
             return Ok(());
         }
         let (folders, paths): (Vec<InputPath>, Vec<InputPath>) =
-            request.paths.iter().cloned().partition(|path| path.join("election.toml").exists());
+            request.paths.iter().cloned().partition(is_election_folder);
         let commissions = commissions::stored(&self.plan.toml);
         let Some(folder) = folders.first().filter(|_| !commissions.is_empty()) else {
-            let why = msg!("no-lower-commissions");
-            return if paths.iter().all(|path| results_in(path).is_empty()) {
-                Ok(())
-            } else {
-                Err(ImportError::Usage(why))
-            };
+            let reason = msg!("no-lower-commissions");
+            return paths.iter().all(|path| results_in(path).is_empty()).ok_or(reason.into());
         };
-        let mut all = arrived::all(&paths, request, &commissions)?;
+        let mut all = submissions::read_all(&paths, request, &commissions)?;
         if all.is_empty() {
             return Ok(());
         }
-        let days = self.loaded.findings.iter().filter(|one| one.code == Code::SecondRoundDay);
-        let days = days.filter_map(|one| match one.values.get("date")? {
-            Value::Date(day) => Some((one.contest.clone()?, *day)),
+        let days = self.loaded.findings.iter().filter(|finding| finding.code == Code::SecondRoundDay);
+        let days = days.filter_map(|finding| match finding.values.get("date")? {
+            Value::Date(day) => Some((finding.contest.clone()?, *day)),
             _ => None,
         });
-        let mut whole = Whole::new(self.loaded.election.clone(), days.collect(), request);
+        let mut combined = CombinedElection::new(self.loaded.election.clone(), days.collect(), request);
         let mut files = std::mem::take(&mut self.plan.files);
         let text = self.text_mut()?;
-        tables(text.root(), "below").retain(|table| {
-            let earlier = text_of(table, "result").and_then(|place| arrived::open(&folder.join(place)).ok()?);
-            earlier.filter(|earlier| stays(earlier, &mut all)).inspect(|earlier| whole.note_question(earlier)).is_some()
+        text.tables("below").retain(|table| {
+            let earlier = get_str(table, "result").and_then(|place| submissions::open(&folder.join(place)).ok()?);
+            earlier
+                .filter(|earlier| keep_stored(earlier, &mut all))
+                .inspect(|earlier| combined.remember_question(earlier))
+                .is_some()
         });
-        arrived::drop_superseded(&mut all);
-        enter(&all, &mut whole, (text, &mut files), request)?;
+        submissions::drop_superseded(&mut all);
+        add_results(&all, &mut combined, (text, &mut files), request)?;
         self.plan.files = files;
         Ok(self.count_corrected()?)
     }
 }
 
-/// Whether a result of the folder stays beside the `new` ones. If it is among them, it is not new.
-fn stays(earlier: &Received, new: &mut Vec<Arrived>) -> bool {
-    let supersedes = |(later, commission): &(Received, &LowerCommission)| {
+/// Returns `true` if no `new` result replaces the stored result `earlier`. In that case, also removes any duplicate of
+/// it from `new`.
+fn keep_stored(earlier: &PartResult, new: &mut Vec<Submission>) -> bool {
+    let supersedes = |(later, commission): &(PartResult, &LowerCommission)| {
         let (old, new) = (&earlier.record, &later.record);
         let adds_a_round = new.sums.len() > old.sums.len() && old.roots.iter().all(|root| new.roots.contains(root));
         earlier.part() == later.part()
             && (later.supersedes(earlier) || adds_a_round || earlier.check(commission).is_err())
     };
-    if new.iter().filter(|one| one.is_signed).flat_map(|one| &one.read).any(supersedes) {
+    if new.iter().filter(|submission| submission.is_signed).flat_map(|submission| &submission.parsed).any(supersedes) {
         return false;
     }
-    new.retain(|one| one.read.as_ref().is_none_or(|(later, _)| later.sha256() != earlier.sha256()));
+    new.retain(|submission| submission.parsed.as_ref().is_none_or(|(later, _)| later.sha256() != earlier.sha256()));
     true
 }

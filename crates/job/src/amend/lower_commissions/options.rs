@@ -1,25 +1,25 @@
-//! Holds the user's options against signed results, which say themselves what is elected and how they are read.
+//! Validates options against signed results, which already define what is elected and how they are read.
 
-use crate::below::is_unnamed;
-use crate::request::{Request, ask, refused};
-use crate::side_tables::SideTable;
+use std::collections::BTreeSet;
+
 use saylau_i18n::message::msg;
 use saylau_ingest::checks::Check;
-use saylau_ingest::import::{Answer, Argument, ByProfile, ImportError};
+use saylau_ingest::import::{ByProfile, ImportError};
 use saylau_sources::alike::fold;
 use saylau_tally::Kind;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::text::Language;
-use std::collections::BTreeSet;
 
-use crate::amend::candidates::name;
-use crate::amend::is_second;
+use crate::contests::{is_second_round, option_name};
+use crate::lower_results::is_unnamed;
+use crate::request::{Request, ask, option_error, other_spelling_answer};
+use crate::side_tables::SideTable;
 
-/// The value of `--column` by which each part numbers its own stations.
+/// The `--column` value which states that each part numbers its stations separately.
 const OWN_NUMBERS: &str = "station=part,station";
 
-/// Refuses an option that would be ignored.
-pub(super) fn ensure_used(Request { choices, hints, reading, .. }: &Request) -> Result<(), ImportError> {
+/// Returns an error for an option that would be ignored.
+pub(super) fn reject_ignored(Request { choices, details, reading, .. }: &Request) -> Result<(), ImportError> {
     let given = [
         ("--seats", choices.seats.is_some()),
         ("--threshold", choices.threshold.is_some()),
@@ -35,21 +35,21 @@ pub(super) fn ensure_used(Request { choices, hints, reading, .. }: &Request) -> 
         ("--only, --skip", !reading.filters.is_empty()),
         ("--invalid", !reading.invalid.is_empty()),
         ("--keep", reading.keep.is_some()),
-        ("--round", hints.is_runoff),
+        ("--round", details.is_runoff),
         ("--profile", matches!(reading.profile, ByProfile::Named(_))),
         ("--strict", reading.is_strict),
     ];
     match given.into_iter().find(|(_, is_given)| *is_given) {
-        Some((option, _)) => Err(refused(option, msg!("option-unused-for-parts"))),
+        Some((option, _)) => Err(option_error(option, msg!("option-unused-for-parts"))),
         None => Ok(()),
     }
 }
 
-/// Whether a contest is of the `--kind` or the `--rule`, if one is given.
-pub(super) fn is_meant(contest: &Contest, Request { choices, .. }: &Request) -> bool {
+/// Returns `true` if `contest` matches `--kind` or `--rule`, or if neither is set.
+pub(super) fn matches_request(contest: &Contest, Request { choices, .. }: &Request) -> bool {
     match (choices.kind, choices.rule, &contest.kind) {
-        (Kind::Custom, Some(meant), ContestKind::Custom(rule)) => toml::Value::try_from(rule)
-            .is_ok_and(|rule| rule.get("rule").and_then(toml::Value::as_str) == Some(meant.name())),
+        (Kind::Custom, Some(requested), ContestKind::Custom(rule)) => toml::Value::try_from(rule)
+            .is_ok_and(|rule| rule.get("rule").and_then(toml::Value::as_str) == Some(requested.name())),
         (Kind::Custom, None, _)
         | (Kind::President, _, ContestKind::President)
         | (Kind::Majilis | Kind::MajilisList | Kind::KurultaiList, _, ContestKind::MajilisList)
@@ -62,22 +62,19 @@ pub(super) fn is_meant(contest: &Contest, Request { choices, .. }: &Request) -> 
     }
 }
 
-/// Asks about a name that `--candidates` lacks, on a ballot paper of which it has others.
-pub(super) fn ensure_listed(contests: &[Contest], request: &Request) -> Result<(), ImportError> {
-    let Some(path) = &request.hints.candidates else { return Ok(()) };
+/// Asks about a name that is missing from `--candidates`, if that table has other names from the same ballot paper.
+pub(super) fn check_listed(contests: &[Contest], request: &Request) -> Result<(), ImportError> {
+    let Some(path) = &request.details.candidates else { return Ok(()) };
     let listed: BTreeSet<String> =
         SideTable::read(path, request)?.rows.iter().flatten().map(|cell| fold(cell)).collect();
-    for paper in contests.iter().filter(|contest| !is_second(contest)).flat_map(|contest| &contest.constituencies) {
-        let (known, strange): (Vec<_>, Vec<_>) = paper
-            .options
-            .iter()
-            .filter(|one| !is_unnamed(one))
-            .partition(|one| Language::ALL.iter().any(|language| listed.contains(&fold(one.name.get(*language)))));
-        if let Some(name) = strange.first().filter(|_| !known.is_empty()).map(|one| name(one)) {
-            let answer = Answer::new(
-                [Argument { has_placeholder: true, ..Argument::same(name, "NAME") }],
-                msg!("choice-spelling-of"),
-            );
+    for paper in contests.iter().filter(|contest| !is_second_round(contest)).flat_map(|contest| &contest.constituencies)
+    {
+        let (known, unknown): (Vec<_>, Vec<_>) =
+            paper.options.iter().filter(|option| !is_unnamed(option)).partition(|option| {
+                Language::ALL.iter().any(|language| listed.contains(&fold(option.name.get(*language))))
+            });
+        if let Some(name) = unknown.first().filter(|_| !known.is_empty()).map(|option| option_name(option)) {
+            let answer = other_spelling_answer(name);
             let question = msg!("ask-name-not-listed", name);
             return Err(ask(Check::ChoiceUnknown, path.display().to_string(), question, [answer]));
         }

@@ -4,6 +4,7 @@
 use std::collections::BTreeMap;
 
 use saylau_i18n::message::msg;
+use saylau_ingest::below::Paper;
 use saylau_manifest::{PartSettings, Settings};
 use saylau_record::option_columns::OptionColumns;
 use saylau_tally::count::Account;
@@ -11,9 +12,7 @@ use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, R
 use saylau_tally::finding::{Code, Finding};
 use saylau_tally::text::Language;
 
-use saylau_ingest::below::Paper;
-
-use super::Received;
+use super::PartResult;
 
 /// Returns `true` if two contests elect the same kind of office under the same rule.
 pub(crate) fn is_same_vote(first: &Contest, second: &Contest) -> bool {
@@ -33,7 +32,7 @@ pub(crate) fn is_unnamed(option: &BallotOption) -> bool {
 
 /// Matches all ballot papers of a result. Returns a finding if one does not belong to this election.
 pub(super) fn match_papers(
-    received: &Received,
+    received: &PartResult,
     part: &PartSettings,
     settings: &Settings,
 ) -> Result<Vec<Paper>, Box<Finding>> {
@@ -78,12 +77,12 @@ pub(super) fn match_papers(
     Ok(papers)
 }
 
-pub(super) fn unknown_value(received: &Received, field: &str, found: &str) -> Box<Finding> {
+pub(super) fn unknown_value(received: &PartResult, field: &str, found: &str) -> Box<Finding> {
     received.mismatch(Code::BelowOtherElection, field, msg!("expected-same-election"), found)
 }
 
 fn match_contest(
-    received: &Received,
+    received: &PartResult,
     part_contest: &Contest,
     part: &PartSettings,
     settings: &Settings,

@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use rayon::prelude::*;
+use saylau_ingest::below::{Paper, Part, Signed, finding};
 use saylau_manifest::{ElectionFile, LowerCommission, PartSettings, Settings};
 use saylau_record::below::Below;
 use saylau_record::record::Record;
@@ -12,22 +13,21 @@ use saylau_tally::annulment::Annulment;
 use saylau_tally::election::{Contest, ContestKind, Election, Round};
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
+use saylau_tally::parts::Parts;
 use saylau_tally::text::Id;
 
-use saylau_ingest::below::{Paper, Part, Signed, finding};
-use saylau_tally::parts::Parts;
-
 use super::{ResultFiles, acts, papers, results_csv_source};
+use crate::contests::is_nationwide;
 
-/// A part, with what is needed to choose among several results.
-struct Verified<'f> {
+/// A verified part, with the data needed to choose among several results.
+struct VerifiedPart<'f> {
     part: Part<'f>,
     below: Below,
     /// The codes of the result's warnings and accepted errors.
     warning_codes: Vec<String>,
     /// The commission's corrections and accepted findings.
     acts: Parts,
-    /// Its annulments, each with the index of its contest.
+    /// The commission's annulments, each with the index of its contest.
     annulments: Vec<(usize, Annulment)>,
 }
 
@@ -41,7 +41,7 @@ pub(super) fn import<'f>(
     let (commissions, part_settings) = (&file.extra().lower_commissions, &file.extra().parts);
     let files = part_settings.iter().map(|part| ResultFiles::open_named(folder, file, &part.result, sources));
     let files = files.collect::<Result<Vec<_>, _>>()?.into_par_iter().zip(part_settings);
-    let checked: Vec<_> = files.map(|(files, part)| Verified::new(files, part, commissions, settings)).collect();
+    let checked: Vec<_> = files.map(|(files, part)| VerifiedPart::new(files, part, commissions, settings)).collect();
     let mut signed = Vec::new();
     for part in checked {
         match part {
@@ -73,13 +73,13 @@ pub(super) fn import<'f>(
 }
 
 /// Removes each part whose corresponding entry in `rejections` is `Some`, and appends those findings to `findings`.
-fn remove_rejected(parts: &mut Vec<Verified>, rejections: Vec<Option<Finding>>, findings: &mut Vec<Finding>) {
+fn remove_rejected(parts: &mut Vec<VerifiedPart>, rejections: Vec<Option<Finding>>, findings: &mut Vec<Finding>) {
     let mut iter = rejections.iter();
     parts.retain(|_| iter.next().is_some_and(Option::is_none));
     findings.extend(rejections.into_iter().flatten());
 }
 
-impl<'f> Verified<'f> {
+impl<'f> VerifiedPart<'f> {
     fn new(
         files: ResultFiles,
         settings: &'f PartSettings,
@@ -95,7 +95,7 @@ impl<'f> Verified<'f> {
         let below = if settings.flags.allows_named_edition { below } else { below.under_law_in_force(record)? };
         let papers = papers::match_papers(&received, settings, combined)?;
         let acts = if settings.flags.carries_acts {
-            acts::of(commission.part.as_str(), record, &papers, &combined.election)
+            acts::collect(commission.part.as_str(), record, &papers, &combined.election)
         } else {
             Parts::default()
         };
@@ -112,7 +112,7 @@ impl<'f> Verified<'f> {
             self.part
                 .papers
                 .iter()
-                .any(|own_paper| (own_paper.contest, own_paper.constituency) == (paper.contest, paper.constituency))
+                .any(|other| (other.contest, other.constituency) == (paper.contest, paper.constituency))
         };
         let mut others = all.iter().filter(|other| {
             other.part.commission.part == self.part.commission.part && other.below.sha256 != self.below.sha256
@@ -157,11 +157,10 @@ fn warning_codes(record: &Record) -> Vec<String> {
         .collect()
 }
 
-fn missing_parts(commissions: &[LowerCommission], parts: &[Verified], election: &Election) -> Vec<Finding> {
+fn missing_parts(commissions: &[LowerCommission], parts: &[VerifiedPart], election: &Election) -> Vec<Finding> {
     // Constituency runoffs and Senate elections need not involve every part.
     let involves_every_part = |contest: &Contest| {
-        contest.constituency(&Id::nation()).is_some()
-            || (contest.round == Round::First && contest.kind != ContestKind::Senate)
+        is_nationwide(contest) || (contest.round == Round::First && contest.kind != ContestKind::Senate)
     };
     let mut findings = Vec::new();
     for commission in commissions {
@@ -181,7 +180,7 @@ fn missing_parts(commissions: &[LowerCommission], parts: &[Verified], election: 
 
 /// Sets each constituency's eligible voters to the sum over its parts. This applies only if every part has a figure and
 /// at least one states it separately from the protocols.
-fn sum_eligible_voters(parts: &[Verified], election: &mut Election) {
+fn sum_eligible_voters(parts: &[VerifiedPart], election: &mut Election) {
     let mut papers: BTreeMap<_, Vec<&Paper>> = BTreeMap::new();
     for paper in parts.iter().flat_map(|entry| &entry.part.papers) {
         papers.entry((paper.contest, paper.constituency)).or_default().push(paper);

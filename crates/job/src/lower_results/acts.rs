@@ -12,20 +12,21 @@ use saylau_tally::outcome::Value;
 use saylau_tally::parts::Parts;
 use saylau_tally::text::Id;
 
-/// Returns the acts in the `record` of `part`, with identifiers translated to those of the combined `election`.
-pub(super) fn of(part: &str, record: &Record, papers: &[Paper], election: &Election) -> Parts {
+/// Returns the corrections and acceptances in the `record` of `part`, with identifiers translated to those of the
+/// combined `election`.
+pub(super) fn collect(part: &str, record: &Record, papers: &[Paper], election: &Election) -> Parts {
     let target_contest = |paper: &Paper| &election.contests[paper.contest];
     let corrections = corrections_of(part, record).into_iter().filter_map(|mut entry| {
-        let correction_data = &mut entry.correction;
+        let correction = &mut entry.correction;
         let paper = papers.iter().find(|paper| {
-            (&paper.source_ids.0, &paper.source_ids.1) == (&correction_data.contest, &correction_data.constituency)
+            (&paper.source_ids.0, &paper.source_ids.1) == (&correction.contest, &correction.constituency)
         })?;
-        correction_data.contest = target_contest(paper).id.clone();
-        correction_data.constituency = target_contest(paper).constituencies[paper.constituency].id.clone();
-        if let Corrected::Option(id) = &mut correction_data.figure {
+        correction.contest = target_contest(paper).id.clone();
+        correction.constituency = target_contest(paper).constituencies[paper.constituency].id.clone();
+        if let Corrected::Option(id) = &mut correction.figure {
             translate_option_id(id, [paper]);
         }
-        correction_data.region = None;
+        correction.region = None;
         Some(entry)
     });
     let acceptances = acceptances_of(part, record).into_iter().map(|mut entry| {
@@ -55,13 +56,14 @@ pub(super) fn of(part: &str, record: &Record, papers: &[Paper], election: &Elect
     }
 }
 
-/// Returns an annulment from the result of `part`, as the commission above lists it.
-pub(super) fn recorded_by(part: &str, annulment: &Annulment) -> Annulment {
+/// Returns a copy of `annulment` that is attributed to `part`.
+pub(super) fn attributed_to(part: &str, annulment: &Annulment) -> Annulment {
     let lower = annulment.part.as_ref().map_or_default(|lower| format!(" / {lower}"));
     Annulment { part: Some(format!("{part}{lower}")), ..annulment.clone() }
 }
 
-/// Returns the annulments in the `record` of `commission`, each with the index of its contest in the combined `election`.
+/// Returns the annulments in the `record` of `commission`, each with the index of its contest in the combined
+/// `election`.
 pub(super) fn annulments(
     commission: &LowerCommission,
     settings: &PartSettings,
@@ -69,7 +71,7 @@ pub(super) fn annulments(
     papers: &[Paper],
     election: &Election,
 ) -> Vec<(usize, Annulment)> {
-    let respelt = |id: &Id| Id::new(settings.local_name(id.as_str())).unwrap_or_else(|_| id.clone());
+    let respell = |id: &Id| Id::new(settings.local_name(id.as_str())).unwrap_or_else(|_| id.clone());
     let station_id = |id: &Id| {
         let prefixed = commission.own_numbers.then(|| Id::new(format!("{}/{id}", commission.part)).ok());
         prefixed.flatten().unwrap_or_else(|| id.clone())
@@ -78,15 +80,16 @@ pub(super) fn annulments(
     for contest in &record.election.contests {
         let papers = || papers.iter().filter(|paper| paper.source_ids.0 == contest.id);
         let Some(target) = papers().next().map(|paper| paper.contest) else { continue };
-        for mut annulment in contest.annulments.iter().map(|annulment| recorded_by(commission.part.as_str(), annulment))
+        for mut annulment in
+            contest.annulments.iter().map(|annulment| attributed_to(commission.part.as_str(), annulment))
         {
             annulment.place =
-                if annulment.area == Area::Station { station_id(&annulment.place) } else { respelt(&annulment.place) };
+                if annulment.area == Area::Station { station_id(&annulment.place) } else { respell(&annulment.place) };
             for station in &mut annulment.stations {
                 let paper = papers().find(|paper| paper.source_ids.1 == station.constituency);
                 (station.station, station.constituency) =
-                    (station_id(&station.station), respelt(&station.constituency));
-                station.region = station.region.as_ref().map(respelt);
+                    (station_id(&station.station), respell(&station.constituency));
+                station.region = station.region.as_ref().map(respell);
                 for votes in station.figures.iter_mut().map(|figures| &mut figures.votes) {
                     let translated = std::mem::take(votes).into_iter().map(|(mut option, number)| {
                         translate_option_id(&mut option, paper);

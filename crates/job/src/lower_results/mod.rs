@@ -9,6 +9,7 @@ use std::ops::Range;
 
 use saylau_ingest::Options;
 use saylau_ingest::below::Signed;
+use saylau_manifest::{BelowSettings, Constituencies, ElectionFile, Settings, SourceSettings};
 use saylau_record::below::Below;
 use saylau_record::results_csv::heading;
 use saylau_sources::error::Error;
@@ -18,9 +19,10 @@ use saylau_tally::finding::{Finding, Source};
 use saylau_tally::text::Language;
 use toml::Spanned;
 
-pub(crate) use self::files::{Received, ResultFiles};
+use crate::contests::all_options;
+
+pub(crate) use self::files::{PartResult, ResultFiles};
 pub(crate) use self::papers::{is_same_vote, is_unnamed};
-use saylau_manifest::{BelowSettings, Constituencies, ElectionFile, Settings, SourceSettings};
 
 /// Returns the default options for loading an election that may have keys and signed results.
 pub fn load_options<'a>() -> Options<'a> {
@@ -51,7 +53,7 @@ fn import_results(
             let part = below.part.as_ref().map_or(result.get_ref().as_str(), |part| part.get(Language::English));
             for (index, contest) in below.contests.iter().enumerate() {
                 annulments
-                    .extend(contest.annulments.iter().map(|annulment| (index, acts::recorded_by(part, annulment))));
+                    .extend(contest.annulments.iter().map(|annulment| (index, acts::attributed_to(part, annulment))));
             }
             expected_definition(settings, below)
         };
@@ -68,13 +70,8 @@ fn import_results(
             findings.push(finding.at(file.place(span)));
         } else {
             let contests = settings.election.contests.iter().zip(&settings.contests);
-            let options = contests.flat_map(|(contest, contest_settings)| {
-                contest
-                    .constituencies
-                    .iter()
-                    .flat_map(|constituency| &constituency.options)
-                    .chain(&contest_settings.shared)
-            });
+            let options =
+                contests.flat_map(|(contest, contest_settings)| all_options(contest).chain(&contest_settings.shared));
             let rows = results_csv_source(&counted[index], span, options);
             settings.sources.push(rows);
             for (contest, annulment) in annulments {
@@ -108,8 +105,8 @@ fn expected_definition(settings: &Settings, below: &Election) -> Election {
     Election { id: id.clone(), date: *date, contests, ..below.clone() }
 }
 
-/// Builds source settings that read the station rows of a result's `results.csv` as protocols. `span` locates the result
-/// in `election.toml`.
+/// Builds source settings that read the station rows of a result's `results.csv` as protocols. `span` locates the
+/// result in `election.toml`.
 fn results_csv_source<'o>(
     below: &Below,
     span: Range<usize>,

@@ -5,6 +5,7 @@ use std::path::Path;
 
 use jiff::civil::Date;
 use saylau_i18n::message::ToMessage;
+use saylau_ingest::source;
 use saylau_manifest::{ElectionFile, LowerCommission};
 use saylau_record::below::{Below, Given, differs};
 use saylau_record::difference::difference;
@@ -18,8 +19,6 @@ use saylau_tally::finding::{Code, Finding, Source};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Language;
 use toml::Spanned;
-
-use saylau_ingest::source;
 
 /// The files of a result that a higher commission needs to import it.
 pub(crate) struct ResultFiles {
@@ -76,19 +75,19 @@ impl ResultFiles {
     /// # Errors
     ///
     /// Returns a finding if the file is not a readable record.
-    pub(crate) fn read(self) -> Result<Received, Box<Finding>> {
-        Ok(Received { record: Below::read(&self.path, &self.record.content)?, files: self })
+    pub(crate) fn read(self) -> Result<PartResult, Box<Finding>> {
+        Ok(PartResult { record: Below::read(&self.path, &self.record.content)?, files: self })
     }
 }
 
 /// A parsed result. Its contents must not be trusted until it has been [verified](Self::check).
-pub(crate) struct Received {
+pub(crate) struct PartResult {
     /// The parsed record.
     pub(crate) record: Record,
     files: ResultFiles,
 }
 
-impl Received {
+impl PartResult {
     /// Returns the SHA-256 digest of the record.
     pub(crate) fn sha256(&self) -> &str {
         &self.files.record.sha256

@@ -13,28 +13,29 @@ use tempfile::TempDir;
 
 use crate::amend::{Editor, is_same_file, lower_commissions};
 use crate::election_folder::TOML;
-use crate::pipes::rereadable;
+use crate::paths::relative_name;
+use crate::pipes::buffer_if_pipe;
 use crate::plan::Plan;
 use crate::request::Request;
 use crate::side_tables::{SideTable, roll};
 
 /// Drafts the election of the request's files, and counts it.
 pub(crate) fn plan_files(request: &Request) -> Result<Plan, ImportError> {
-    if lower_commissions::are_given(request) {
+    if lower_commissions::is_requested(request) {
         return lower_commissions::plan(request);
     }
     let (mut request, mut piped) = (request.clone(), None);
     request.rename_write_ins();
-    request.fit_to_law()?;
+    request.adjust_to_law()?;
     let (votes, runoff) = vote_files(&request, &mut piped)?;
     let paper = request.paper()?;
-    let table = request.hints.table_of_voters().map(|path| SideTable::read(path, &request)).transpose()?;
+    let table = request.details.voter_table().map(|path| SideTable::read(path, &request)).transpose()?;
     let roll = table.as_ref().and_then(roll::voters);
     let imported = import::import(&import::Request {
         second_round: &runoff,
-        second_date: request.hints.second_date,
+        second_date: request.details.second_date,
         roll: roll.as_ref(),
-        is_paper_of_first_round: request.hints.is_runoff && paper.len() > 2,
+        is_paper_of_first_round: request.details.is_runoff && paper.len() > 2,
         ..request.for_importer(&votes, &paper)
     })?;
     let mut plan = Editor::amend(imported.into(), &request)?;
@@ -54,11 +55,11 @@ pub(crate) fn inspect_files(request: &Request) -> Result<(Reading, Vec<Question>
 /// Applies the request's amendments to the election in `folder`, and counts it. Nothing is written.
 pub(crate) fn plan_folder(folder: &InputPath, request: &Request) -> Result<Plan, ImportError> {
     let (loaded, toml) = (load_folder(folder, &request.options), read_manifest(folder)?);
-    let named = |file: InputPath| {
-        let name = file.strip_prefix(&**folder).ok()?.to_string_lossy().replace('\\', "/");
+    let with_name = |file: InputPath| {
+        let name = relative_name(&file, folder)?;
         (name != TOML).then_some((file, name))
     };
-    let files = files::expand(std::slice::from_ref(folder))?.into_iter().filter_map(named).collect();
+    let files = files::expand(std::slice::from_ref(folder))?.into_iter().filter_map(with_name).collect();
     let mut request = request.clone();
     request.edition = request.edition.or_else(|| loaded.as_ref().ok()?.election.named_edition());
     request.reading.confirmed.extend(ElectionFormat::parse(&toml).into_iter().flat_map(|stored| stored.confirmed));
@@ -82,7 +83,8 @@ pub(crate) fn check_stored(folder: &InputPath, loaded: &Loaded, options: &Option
     check_voters(loaded)
 }
 
-/// Fails if a member has a key that nobody can sign with. A stored result may have one.
+/// Returns an error if a member's key cannot be used for signing. Loading accepts such keys, because stored results may
+/// contain them.
 fn check_keys(loaded: &Loaded) -> Result<(), Message> {
     let mut members = loaded.commission.iter().flat_map(|commission| &commission.members);
     match members.find(|member| member.key.as_deref().is_some_and(|key| read_usable(key).is_err())) {
@@ -98,11 +100,11 @@ fn read_manifest(folder: &InputPath) -> Result<String, Error> {
 
 /// Returns the files of the first round and those of the runoff.
 fn vote_files(request: &Request, piped: &mut Option<TempDir>) -> Result<(Vec<InputPath>, Vec<InputPath>), Error> {
-    let mut of = |paths: &[InputPath]| {
-        let paths = paths.iter().map(|path| rereadable(path, piped)).collect::<Result<Vec<_>, _>>()?;
+    let mut resolve = |paths: &[InputPath]| {
+        let paths = paths.iter().map(|path| buffer_if_pipe(path, piped)).collect::<Result<Vec<_>, _>>()?;
         request.without_side_tables(paths)
     };
-    Ok((of(request.paths)?, of(&request.hints.second_round)?))
+    Ok((resolve(request.paths)?, resolve(&request.details.second_round)?))
 }
 
 impl Request<'_> {
@@ -110,7 +112,7 @@ impl Request<'_> {
     pub(crate) fn for_importer<'r>(&'r self, files: &'r [InputPath], paper: &'r [Candidate]) -> import::Request<'r> {
         import::Request {
             paper,
-            others: &self.hints.others,
+            others: &self.details.others,
             edition: self.edition,
             quorum: self.quorum,
             options: self.options,
@@ -121,7 +123,7 @@ impl Request<'_> {
 
     /// Returns the ballot paper of `--candidates`; empty without that option.
     pub(crate) fn paper(&self) -> Result<Vec<Candidate>, ImportError> {
-        let Some(path) = &self.hints.candidates else { return Ok(Vec::new()) };
+        let Some(path) = &self.details.candidates else { return Ok(Vec::new()) };
         Ok(SideTable::read(path, self)?.candidates(self)?.into_iter().map(Candidate::from).collect())
     }
 

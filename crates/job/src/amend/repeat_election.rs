@@ -14,56 +14,53 @@ use saylau_tally::mapping::Meaning;
 use toml_edit::{Item, Table, value};
 
 use super::Editor;
-use super::text::tables;
-use crate::request::{ask, lacks_day, refused};
+use super::text::{clear_assumed_constituencies, tables};
+use crate::request::{ask, missing_date_error, option_error};
 use crate::signed_results::verified_record;
 
 impl Editor<'_> {
     /// Applies `--completes` and `--by-election`.
-    pub(super) fn enter_completed(&mut self) -> Result<(), ImportError> {
-        let levels = self.request.levels;
-        let Some(result) = &levels.completes else { return Ok(()) };
+    pub(super) fn apply_completes(&mut self) -> Result<(), ImportError> {
+        let hierarchy = self.request.hierarchy;
+        let Some(result) = &hierarchy.completes else { return Ok(()) };
         if self.request.day != self.request.choices.date {
-            return Err(lacks_day());
+            return Err(missing_date_error());
         }
         let option = format!("--completes {}", result.display());
         let (earlier, path) = (verified_record(result)?, result.join("record.json"));
         let bytes = path.read().map_err(|error| cannot_read(&path.display().to_string(), &error))?;
         self.loaded()?;
         self.check_constituency_is_named(&earlier)?;
-        Completed::of(&bytes, &self.loaded.election, levels.is_by_election).map_err(|why| refused(&option, why))?;
-        if !levels.is_by_election {
+        Completed::of(&bytes, &self.loaded.election, hierarchy.is_by_election)
+            .map_err(|reason| option_error(&option, reason))?;
+        if !hierarchy.is_by_election {
             self.check_deadline(&earlier, &option)?;
         }
-        let is_linked = self.loaded.completes.as_ref().filter(|linked| linked.record == bytes);
-        let name = if let Some(linked) = is_linked {
+        let existing = self.loaded.completes.as_ref().filter(|linked| linked.record == bytes);
+        let name = if let Some(linked) = existing {
             linked.path.clone()
         } else {
-            let name = self.free_name(Path::new("completes.json"));
+            let name = self.unused_file_name(Path::new("completes.json"));
             self.plan.files.push((path, name.clone()));
             name
         };
         let mut table = Table::from_iter([("record", value(name))]);
-        table.extend(levels.is_by_election.then(|| ("by_election", value(true))));
+        table.extend(hierarchy.is_by_election.then(|| ("by_election", value(true))));
         let root = self.text_mut()?.root();
         root.insert("completes", Item::Table(table));
-        // The other constituencies are not missing: they do not vote.
-        for contest in tables(root, "contest").iter_mut() {
-            if let Some(assumed) = contest.get_mut("assumed").and_then(Item::as_array_mut) {
-                assumed.retain(|entry| entry.as_str() != Some("constituencies"));
-            }
-        }
-        tables(root, "assumption").retain(|table| !super::late::is_about_one_vote(table));
+        // The other constituencies do not vote, so they must not be reported as missing.
+        tables(root, "contest").iter_mut().for_each(clear_assumed_constituencies);
+        tables(root, "assumption").retain(|table| !super::late::is_single_vote_assumption(table));
         Ok(())
     }
 
-    /// Asks for the constituency if nothing names it, because the importer then calls it 1.
+    /// Asks for the constituency if no input names it, because the importer would default to `1`.
     fn check_constituency_is_named(&self, earlier: &Record) -> Result<(), ImportError> {
         let has_column =
             self.loaded.mappings.iter().any(|mapping| mapping.columns.contains_key(&Meaning::Constituency));
         let is_divided = |contest: &Contest| contest.constituencies.len() > 1;
         let is_first = |contest: &Contest| contest.constituencies.iter().all(|paper| paper.id.as_str() == "1");
-        let is_listed = self.request.paper()?.iter().any(|line| line.constituency.is_some());
+        let is_listed = self.request.paper()?.iter().any(|candidate| candidate.constituency.is_some());
         if has_column
             || is_listed
             || self.plan.has_lower_commissions()
@@ -72,12 +69,12 @@ impl Editor<'_> {
         {
             return Ok(());
         }
-        let file = self.plan.files.first().map_or_default(|(path, _)| path.display().to_string());
+        let file = self.plan.first_file();
         let answer = Answer::new([Argument::placeholder("column", "constituency=N")], msg!("choice-named-in-column"));
         Err(ask(Check::Reading, file, msg!("ask-which-constituency"), [answer]))
     }
 
-    /// Asks about a repeat election after its term, which only a decision of the commission can have set.
+    /// Asks about a repeat election held after the statutory deadline, which requires a decision of the commission.
     fn check_deadline(&mut self, earlier: &Record, option: &str) -> Result<(), ImportError> {
         let (day, first) = (self.loaded.election.date, earlier.election.date);
         let months = match self.loaded.election.contests.first().map(|contest| &contest.kind) {
@@ -88,7 +85,7 @@ impl Editor<'_> {
         let Some(last) = first.checked_add(months.months()).ok().filter(|last| day > *last) else { return Ok(()) };
         let text = msg!("ask-late-repeat-election", last, day);
         let advice = Answer::advice(msg!("hint-correct-date-option"));
-        self.request.doubt(
+        self.request.ask_unless_confirmed(
             "other-day=repeat-election",
             Question::new(Check::OtherDay, format!("`{option}`"), text, [advice]),
         )?;

@@ -1,41 +1,20 @@
 //! Resolves an election's inputs and plans how to read and count them.
 
 use saylau_i18n::message::msg;
-use saylau_ingest::Digests;
 use saylau_ingest::import::{self, ByProfile, DraftChoices, ImportError, Profile, ReadOptions};
-use saylau_ingest::{Loaded, Options};
+use saylau_ingest::{Digests, Loaded, Options};
 use saylau_manifest::manifest::CommissionFormat;
 use saylau_sources::input::{InputPath, Store};
 use saylau_tally::law::Edition;
 
-use crate::election_folder::TOML;
-use crate::history::in_memory_file;
-use crate::importing::{inspect_files, plan_files, plan_folder};
+use crate::import::{inspect_files, plan_files, plan_folder};
 use crate::input::InputKind;
-use crate::request::{Controls, Decisions, Hints, Levels, Purpose, Request, Voters};
+use crate::paths::is_election_folder;
+use crate::request::{Controls, Decisions, Details, Hierarchy, Purpose, Request, Voters};
 use crate::settings::Settings;
 use crate::signed_results::{is_result, results_in};
 use crate::succession::Succession;
-use crate::{Election, Error, Members, Plan, guards, inline_candidates, input};
-
-/// A plan together with the store that contains its files.
-pub struct Planned {
-    /// How the files are read, and the resulting count.
-    pub plan: Plan,
-    pub(crate) store: Store,
-}
-
-impl Planned {
-    /// Returns the files of the election folder, except `election.toml`, each with its name in the folder.
-    pub(crate) fn inputs(&self) -> Vec<(InputPath, String)> {
-        self.plan.files.clone()
-    }
-
-    /// Like [`inputs`](Self::inputs), with `election.toml` appended.
-    pub(crate) fn files(&self) -> Vec<(InputPath, String)> {
-        self.inputs().into_iter().chain([in_memory_file(TOML, self.plan.toml.clone().into_bytes())]).collect()
-    }
-}
+use crate::{Election, Error, Members, Plan, inline_candidates, input, validate};
 
 /// An [`Election`] whose inputs have been resolved to paths in a store.
 pub(crate) struct ResolvedElection<'e> {
@@ -43,10 +22,10 @@ pub(crate) struct ResolvedElection<'e> {
     pub settings: &'e Settings,
     pub store: Store,
     pub files: Vec<InputPath>,
-    pub hints: Hints,
+    pub details: Details,
     pub decisions: Decisions,
     pub controls: Controls,
-    pub levels: Levels,
+    pub hierarchy: Hierarchy,
     pub members: Option<InputPath>,
     pub edition: Option<&'static Edition>,
 }
@@ -66,14 +45,14 @@ impl Election {
             let named = settings.named_files.iter().filter(|(kind, _)| *kind == wanted).map(|(_, name)| store.at(name));
             inputs.chain(named).collect::<Vec<_>>()
         };
-        let hints = Hints {
+        let details = Details {
             second_round: paths(InputKind::SecondRound),
-            voters: paths(InputKind::Voters).pop().map(Voters::Table).or_else(|| settings.hints.voters.clone()),
+            voters: paths(InputKind::Voters).pop().map(Voters::Table).or_else(|| settings.details.voters.clone()),
             candidates: match settings.named_files.iter().rfind(|(kind, _)| *kind == InputKind::Candidates) {
                 Some((_, value)) => Some(inline_candidates::resolve_table(value, &store)),
                 None => paths(InputKind::Candidates).pop(),
             },
-            ..settings.hints.clone()
+            ..settings.details.clone()
         };
         let decisions = Decisions {
             corrections: paths(InputKind::Corrections).pop(),
@@ -83,26 +62,25 @@ impl Election {
         let (files, members) = (paths(InputKind::Votes), paths(InputKind::Commission).pop());
         let edition = settings.edition;
         let controls = Controls { tables: paths(InputKind::Controls), ..settings.controls.clone() };
-        let levels = Levels {
-            part: settings.part.clone(),
+        let hierarchy = Hierarchy {
             lower_commissions: paths(InputKind::LowerCommissions),
             lists: paths(InputKind::Lists).pop(),
             completes: paths(InputKind::Completed).pop(),
-            is_by_election: settings.is_by_election,
+            ..settings.hierarchy.clone()
         };
         let resolved = ResolvedElection {
             election: self,
             settings,
             store,
             files,
-            hints,
+            details,
             decisions,
             controls,
-            levels,
+            hierarchy,
             members,
             edition,
         };
-        guards::validate_option_combinations(&resolved).map(|()| resolved)
+        validate::check_option_combinations(&resolved).map(|()| resolved)
     }
 
     /// Returns how the files of votes are read and the questions about their columns, without counting them. Election
@@ -114,9 +92,9 @@ impl Election {
     pub fn inspect(&self) -> Result<(import::Reading, Vec<import::Question>), Error> {
         let resolved = self.resolve()?;
         let mut request = resolved.request(Purpose::Sums, Digests::Unseen)?;
-        let mut files: Vec<_> = resolved.files.iter().filter(|path| !path.join(TOML).exists()).cloned().collect();
+        let mut files: Vec<_> = resolved.files.iter().filter(|path| !is_election_folder(path)).cloned().collect();
         if files.is_empty() {
-            files = std::mem::take(&mut request.hints.second_round);
+            files = std::mem::take(&mut request.details.second_round);
         }
         if files.is_empty() || resolved.has_results() {
             return Ok(Default::default());
@@ -135,14 +113,14 @@ impl ResolvedElection<'_> {
             || self.members.is_some()
             || !self.controls.is_empty()
             || self.settings.quorum.is_some()
-            || self.levels != Levels::default()
+            || self.hierarchy != Hierarchy::default()
             || self.adds_results()
-            || (self.files.len() > 1 && self.files.iter().any(|path| path.join(TOML).exists()))
+            || (self.files.len() > 1 && self.files.iter().any(is_election_folder))
     }
 
     /// Returns `true` if the votes are signed results, which already specify what is elected and when.
     pub(crate) fn has_results(&self) -> bool {
-        !self.levels.lower_commissions.is_empty() || self.files.iter().any(is_result)
+        !self.hierarchy.lower_commissions.is_empty() || self.files.iter().any(is_result)
     }
 
     /// Returns `true` if the inputs are results plus exactly one other path, which may be an election folder.
@@ -152,7 +130,7 @@ impl ResolvedElection<'_> {
 
     /// Returns `true` if the user has described the files, in which case no profile is detected.
     pub(crate) fn describes_columns(&self) -> bool {
-        self.settings.has_file_options() || self.hints != Hints::default()
+        self.settings.has_file_options() || self.details != Details::default()
     }
 
     pub(crate) fn options(&self) -> Options<'_> {
@@ -186,7 +164,7 @@ impl ResolvedElection<'_> {
         Ok(ByProfile::Named(Profile::new(name, text)))
     }
 
-    pub(crate) fn plan(&self, purpose: Purpose, digests: Digests) -> Result<Planned, Error> {
+    pub(crate) fn plan(&self, purpose: Purpose, digests: Digests) -> Result<Plan, Error> {
         if self.files.is_empty() {
             return Err(msg!("election-has-no-votes").into());
         }
@@ -194,16 +172,16 @@ impl ResolvedElection<'_> {
     }
 
     /// Updates the plan to refer to the earlier results in `succession`, and returns the new count.
-    pub(crate) fn apply_succession(&self, planned: &mut Planned, succession: &Succession) -> Result<Loaded, Error> {
+    pub(crate) fn apply_succession(&self, plan: &mut Plan, succession: &Succession) -> Result<Loaded, Error> {
         let request = self.request(Purpose::Result, Digests::Wanted)?;
-        Ok(planned.plan.follow_results(succession.replaces.as_deref(), &succession.earlier, &request)?)
+        Ok(plan.link_to_earlier(succession.replaces.as_deref(), &succession.earlier, &request)?)
     }
 
     /// Applies the inputs and options to the election in `folder`, and counts it.
-    pub(crate) fn plan_amendment(&self, folder: &InputPath) -> Result<Planned, Error> {
-        let planned = self.plan_with(Purpose::Result, Digests::Wanted, |request| plan_folder(folder, request))?;
-        planned.plan.count.iter().try_for_each(|loaded| self.reject_unread_votes(folder, loaded))?;
-        Ok(planned)
+    pub(crate) fn plan_amendment(&self, folder: &InputPath) -> Result<Plan, Error> {
+        let plan = self.plan_with(Purpose::Result, Digests::Wanted, |request| plan_folder(folder, request))?;
+        plan.count.iter().try_for_each(|loaded| self.reject_uncounted_votes(folder, loaded))?;
+        Ok(plan)
     }
 
     fn request(&self, purpose: Purpose, digests: Digests) -> Result<Request<'_>, Error> {
@@ -214,10 +192,10 @@ impl ResolvedElection<'_> {
             paths: &self.files,
             choices: settings.choices.clone(),
             reading: ReadOptions { profile: self.profile(is_described)?, ..settings.reading.clone() },
-            hints: self.hints.clone(),
+            details: self.details.clone(),
             decisions: &self.decisions,
             controls: &self.controls,
-            levels: &self.levels,
+            hierarchy: &self.hierarchy,
             commission: self.commission()?,
             edition: self.edition,
             day: settings.choices.date,
@@ -232,15 +210,15 @@ impl ResolvedElection<'_> {
         &self,
         purpose: Purpose,
         digests: Digests,
-        plan: impl FnOnce(&Request) -> Result<Plan, ImportError>,
-    ) -> Result<Planned, Error> {
+        build: impl FnOnce(&Request) -> Result<Plan, ImportError>,
+    ) -> Result<Plan, Error> {
         let request = self.request(purpose, digests)?;
-        guards::ranked_options_fit(&request.choices)?;
-        guards::reject_unused_options(&request.choices, self.edition)?;
-        match plan(&request) {
-            Ok(mut plan) => {
-                plan.count = plan.count.map_err(|error| self.attribute_error(error));
-                Ok(Planned { plan, store: self.store.clone() })
+        validate::check_ranked_options(&request.choices)?;
+        validate::reject_unused_options(&request.choices, self.edition)?;
+        match build(&request) {
+            Ok(plan) => {
+                let count = plan.count.map_err(|error| self.attribute_error(error));
+                Ok(Plan { count, store: self.store.clone(), ..plan })
             }
             Err(ImportError::File(error)) => Err(self.attribute_error(*error).into()),
             Err(error) => Err(error.into()),
@@ -257,9 +235,9 @@ impl Election {
     /// # Errors
     ///
     /// Returns an error if an option is invalid, there are no vote files, or an input cannot be read or is ambiguous.
-    pub fn plan(&self, purpose: Purpose, digests: Digests) -> Result<Planned, Error> {
+    pub fn plan(&self, purpose: Purpose, digests: Digests) -> Result<Plan, Error> {
         let resolved = self.resolve()?;
-        let is_stored = purpose != Purpose::Draft && resolved.files.iter().any(|path| path.join(TOML).exists());
+        let is_stored = purpose != Purpose::Draft && resolved.files.iter().any(is_election_folder);
         match is_stored.then(|| resolved.election_folder()).transpose()?.flatten() {
             Some(folder) => resolved.plan_amendment(folder),
             None => resolved.plan(purpose, digests),
@@ -272,7 +250,7 @@ impl Election {
     }
 
     /// Returns `true` if any option describes the election or its files, or if the options are invalid.
-    pub fn is_said(&self) -> bool {
+    pub fn has_options(&self) -> bool {
         self.resolve().ok().is_none_or(|resolved| resolved.has_options())
     }
 }

@@ -1,7 +1,7 @@
 //! Finds files of votes in an election folder that `election.toml` does not count.
 //!
-//! The folder may also contain members, candidates, keys, notes and results. A file is taken for votes if it begins like
-//! a counted file, or if it has a name from the ballot paper next to figures or in several rows.
+//! The folder may also contain members, candidates, keys, notes and results. A file is assumed to contain votes if it
+//! has the same header as a counted file, or if it has a name from the ballot paper next to figures or in several rows.
 
 use std::collections::BTreeSet;
 use std::ffi::OsStr;
@@ -20,17 +20,18 @@ use saylau_tally::mapping::{Layout, Mapping};
 use saylau_tally::text::{Language, is_of_file_manager};
 
 use crate::Error;
+use crate::contests::all_options;
 use crate::election_folder::TOML;
-use crate::history::History;
-use crate::paths::cannot;
-use crate::planned::ResolvedElection;
+use crate::history::{History, layouts};
+use crate::paths::io_error;
+use crate::resolve::ResolvedElection;
 
 /// The extensions of files that are examined, in addition to those of the counted files.
 const TABLE_EXTENSIONS: [&str; 13] =
     ["blt", "csv", "gz", "jsonl", "ods", "psv", "tsv", "txt", "xls", "xlsb", "xlsx", "zip", "zst"];
 /// The files that mark a subfolder as another election, an audit or an export.
 const FOLDER_MARKERS: [&str; 4] = [TOML, "audit.json", "datapackage.json", "election-results.json"];
-/// Pairs of headers that mark tables of corrections, and the answers and planted faults of a rehearsal.
+/// Pairs of headers that identify a table of corrections, or the answers or injected faults of a rehearsal.
 const OTHER_TABLES: [[&str; 2]; 3] = [["old", "new"], ["line", "figure"], ["fault", "findings"]];
 const RECORD: &str = "record.json";
 /// How much of each file is examined.
@@ -40,40 +41,42 @@ const MAX_NAMES: usize = 10;
 
 impl ResolvedElection<'_> {
     /// Returns an error if `folder` contains votes that were not counted into `loaded`.
-    pub(crate) fn reject_unread_votes(&self, folder: &InputPath, loaded: &Loaded) -> Result<(), Error> {
+    pub(crate) fn reject_uncounted_votes(&self, folder: &InputPath, loaded: &Loaded) -> Result<(), Error> {
         let read: BTreeSet<&str> = loaded.sources.iter().map(|source| source.path.as_str()).collect();
-        let mut unread = Vec::new();
-        list_files(folder, "", &mut unread)?;
-        unread.retain(|name| !read.contains(&**name) && !loaded.ignored.iter().any(|pattern| is_meant(pattern, name)));
-        if unread.is_empty() {
+        let mut uncounted = Vec::new();
+        list_files(folder, "", &mut uncounted)?;
+        uncounted
+            .retain(|name| !read.contains(&**name) && !loaded.ignored.iter().any(|pattern| is_meant(pattern, name)));
+        if uncounted.is_empty() {
             return Ok(());
         }
         // The tables that options name, such as `--lists`, are read into `election.toml`.
-        let tables = self.hints.tables().chain(self.levels.lists.clone()).chain(self.levels.lower_commissions.clone());
+        let tables =
+            self.details.tables().chain(self.hierarchy.lists.clone()).chain(self.hierarchy.lower_commissions.clone());
         let tables: Vec<_> = tables.filter_map(|table| table.canonicalize().ok()).collect();
         let (history, counted) = (History::load(folder)?, CountedFiles::new(folder, loaded));
-        unread.retain(|name| {
+        uncounted.retain(|name| {
             let path = folder.join(name);
             if name.ends_with(RECORD) {
                 // A part's result that was once counted has been superseded.
                 return is_other_part(&path, loaded)
                     && history.states.iter().all(|state| !state.files.contains_key(name));
             }
-            counted.resemble(&path) && path.canonicalize().is_ok_and(|path| !tables.contains(&path))
+            counted.resembles(&path) && path.canonicalize().is_ok_and(|path| !tables.contains(&path))
         });
-        if unread.is_empty() {
+        if uncounted.is_empty() {
             return Ok(());
         }
-        let more = if unread.len() > MAX_NAMES { ", …" } else { "" };
-        let (folder, names) = (folder.display(), unread[..unread.len().min(MAX_NAMES)].join(", ") + more);
-        Err(msg!("uncounted-files", folder, names, first = &unread[0]).into())
+        let more = if uncounted.len() > MAX_NAMES { ", …" } else { "" };
+        let (folder, names) = (folder.display(), uncounted[..uncounted.len().min(MAX_NAMES)].join(", ") + more);
+        Err(msg!("uncounted-files", folder, names, first = &uncounted[0]).into())
     }
 }
 
 /// Appends the visible files below `root/prefix` to `names`. A result is represented by its record.
 fn list_files(root: &InputPath, prefix: &str, names: &mut Vec<String>) -> Result<(), Error> {
     let folder = root.join(prefix);
-    for (name, entry) in folder.read_dir().map_err(|error| cannot(&msg!("verb-read"), &folder, &error))? {
+    for (name, entry) in folder.read_dir().map_err(|error| io_error(&msg!("verb-read"), &folder, &error))? {
         let name = name.to_string_lossy();
         let (path, relative) = (folder.join(&*name), format!("{prefix}{name}"));
         match entry {
@@ -95,7 +98,7 @@ fn is_other_part(path: &InputPath, loaded: &Loaded) -> bool {
     })
 }
 
-/// The traits by which a file is recognised as one of an election's files of votes.
+/// The features that identify an election's files of votes.
 struct CountedFiles {
     extensions: BTreeSet<String>,
     first_lines: BTreeSet<String>,
@@ -105,18 +108,13 @@ struct CountedFiles {
 
 impl CountedFiles {
     fn new(folder: &InputPath, loaded: &Loaded) -> Self {
-        let has_votes = |source: &&Source| {
-            let mut mappings =
-                source.mappings.iter().filter_map(|index| loaded.mappings.get(usize::try_from(*index).ok()?));
-            mappings.any(|mapping| mapping.layout != Layout::Register)
-        };
+        let has_votes = |source: &&Source| layouts(source, loaded).any(|layout| *layout != Layout::Register);
         let sources = || loaded.sources.iter().filter(has_votes);
         // Files with the same mapping have the same header.
         let mut seen = BTreeSet::new();
         let samples = sources().filter(|source| seen.insert(&source.mappings));
         let samples = samples.filter_map(|source| sample(&folder.join(&source.path)));
-        let papers = loaded.election.contests.iter().flat_map(|contest| &contest.constituencies);
-        let names = papers.flat_map(|paper| &paper.options).flat_map(|option| {
+        let names = loaded.election.contests.iter().flat_map(all_options).flat_map(|option| {
             Language::ALL.map(|language| option.name.get(language)).into_iter().chain([option.id.as_str()])
         });
         let spellings = loaded.mappings.iter().flat_map(|Mapping { choices, .. }| choices.keys()).map(String::as_str);
@@ -129,7 +127,7 @@ impl CountedFiles {
     }
 
     /// Returns `true` if the file at `path` appears to contain votes of the election.
-    fn resemble(&self, path: &InputPath) -> bool {
+    fn resembles(&self, path: &InputPath) -> bool {
         let extension = extension(path);
         let has_counted_extension = self.extensions.contains(&extension);
         if !has_counted_extension && !TABLE_EXTENSIONS.contains(&&*extension) {

@@ -1,28 +1,28 @@
 //! Generates the files of a new election that has no results yet, ready for figures to be entered.
 
-use crate::election_folder::TOML;
-use crate::request::law_format;
-use crate::{Election, Error};
+use std::collections::BTreeSet;
+
+use jiff::civil::Date;
 use saylau_ingest::import::{DraftChoices, words};
 use saylau_manifest::manifest::{
     Cells, ColumnName, CommissionFormat, ConstituencyFormat, ContestFormat, CorrectionsFormat, DelimiterFormat,
     ElectionFormat, ForContests, Name, OptionFormat, RegisterColumnsFormat, RegisterFormat, RuleFormat, SourceFormat,
     Wide, unspanned,
 };
-use saylau_tally::{Kind, Rule};
-use std::collections::BTreeSet;
-
-use jiff::civil::Date;
 use saylau_tally::commission::Role;
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
 use saylau_tally::text::{Id, Text};
+use saylau_tally::{Kind, Rule};
 
+use crate::election_folder::TOML;
+use crate::request::law_format;
 use crate::side_tables::members::{Member, Members};
+use crate::{Election, Error};
 
 /// The setup of an election before polling day: its ballot papers, stations and commission.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Beginning {
+pub struct ElectionSetup {
     /// The election's title.
     pub title: String,
     /// The day of voting.
@@ -76,7 +76,7 @@ pub struct NewStation {
 pub struct NewMember {
     /// The member's name.
     pub name: String,
-    /// The member's public key in OpenSSH format; empty for one who signs only on paper.
+    /// The member's public key in OpenSSH format; empty if the member signs only on paper.
     pub key: String,
 }
 
@@ -103,15 +103,15 @@ const CORRECTIONS: &str = "corrections.csv";
 const PROTOCOL_ACCOUNTS: [Account; 6] =
     [Account::OnList, Account::Received, Account::Issued, Account::Unused, Account::InBoxes, Account::Invalid];
 
-impl Beginning {
-    /// The names and contents of the files of the election's folder: `election.toml`, the register, the corrections,
-    /// and a protocols table for each contest, all without results. `saylau_ingest::load` checks that they fit
-    /// together.
+impl ElectionSetup {
+    /// Returns the names and contents of the files of the election folder: `election.toml`, the register, the
+    /// corrections and a table of protocols for each contest, all without results. `saylau_ingest::load` checks that
+    /// they are consistent.
     pub fn files(&self) -> Vec<(String, String)> {
         self.files_signed_by(&Signatories::default())
     }
 
-    /// Like [`Self::files`], but also names the commission and its secretary.
+    /// Works like [`Self::files`], but also names the commission and its secretary.
     pub fn files_signed_by(&self, signatories: &Signatories) -> Vec<(String, String)> {
         self.files_with(&self.manifest(signatories))
     }
@@ -120,13 +120,16 @@ impl Beginning {
         let tables = self.contests.iter().zip(self.contest_ids());
         let mut files: Vec<_> = tables.map(|(contest, id)| (protocols_file(&id), contest.header())).collect();
         let columns = 4 + usize::from(self.has_lists());
-        let whole = Id::nation().to_string();
-        let register = self.stations.iter().map(|one| [&one.id, &one.name, &one.voters, &one.constituency, &whole]);
+        let nation = Id::nation().to_string();
+        let register = self
+            .stations
+            .iter()
+            .map(|station| [&station.id, &station.name, &station.voters, &station.constituency, &nation]);
         let header = &["station", "name", "voters", "constituency", LISTS_COLUMN][..columns];
         files.push((REGISTER.to_owned(), to_csv(header, register.map(|row| row.into_iter().take(columns)))));
         let corrections = ["date", "author", "reason", "contest", "station", "figure", "old", "new", "constituency"];
         files.push((CORRECTIONS.to_owned(), to_csv(&corrections, [[""; 0]; 0])));
-        // Comes last, so that every file that it names exists by the time it is written.
+        // `election.toml` comes last, so that every file that it names exists by the time it is written.
         files.push((TOML.to_owned(), manifest.to_toml()));
         files
     }
@@ -153,8 +156,8 @@ impl Beginning {
     fn register(&self) -> RegisterFormat {
         let column = |header: &str| unspanned(ColumnName::Header(header.to_owned()));
         let columns = self.contests.iter().zip(self.contest_ids()).filter_map(|(contest, id)| {
-            let own = (!contest.constituencies().is_empty()).then_some("constituency");
-            Some((unspanned(id), column(contest.list_seats().map(|_| LISTS_COLUMN).or(own)?)))
+            let header_name = (!contest.constituencies().is_empty()).then_some("constituency");
+            Some((unspanned(id), column(contest.list_seats().map(|_| LISTS_COLUMN).or(header_name)?)))
         });
         let constituency = if self.has_lists() {
             Some(ForContests::Each(columns.collect()))
@@ -181,20 +184,22 @@ impl Beginning {
         self.contests.iter().any(|contest| contest.list_seats().is_some())
     }
 
-    /// An id for each contest: the name of its kind, numbered from the second contest of that kind on.
+    /// Returns an ID for each contest: the name of its kind, with a number appended if the kind occurred before.
     fn contest_ids(&self) -> Vec<String> {
-        let before = |at: usize, kind| self.contests[..at].iter().filter(|other| other.kind == kind).count();
-        let name = |(at, contest): (usize, &NewContest)| match before(at, contest.kind) {
+        let count_before =
+            |index: usize, kind| self.contests[..index].iter().filter(|other| other.kind == kind).count();
+        let name = |(index, contest): (usize, &NewContest)| match count_before(index, contest.kind) {
             0 => contest.kind.name().to_owned(),
             others => format!("{}-{}", contest.kind.name(), others + 1),
         };
         self.contests.iter().enumerate().map(name).collect()
     }
 
-    /// The position of the member of this name, who is not the chairperson.
-    pub fn member_called(&self, name: &str) -> Option<usize> {
-        let letters = |name: &str| name.to_lowercase().replace(|letter: char| !letter.is_alphabetic(), "");
-        (1..self.commission.len()).find(|at| !name.is_empty() && letters(&self.commission[*at].name) == letters(name))
+    /// Returns the index of the member with this name. The chairperson is never matched.
+    pub fn find_member(&self, name: &str) -> Option<usize> {
+        let normalise = |name: &str| name.to_lowercase().replace(|c: char| !c.is_alphabetic(), "");
+        (1..self.commission.len())
+            .find(|index| !name.is_empty() && normalise(&self.commission[*index].name) == normalise(name))
     }
 
     fn commission_format(&self, signatories: &Signatories) -> Option<CommissionFormat> {
@@ -202,11 +207,11 @@ impl Beginning {
             return None;
         }
         // The first member listed is the chairperson.
-        let (secretary, deputy) = (self.member_called(&signatories.secretary), self.member_called(&signatories.deputy));
-        let roles = (0..).map(|at| match at {
+        let (secretary, deputy) = (self.find_member(&signatories.secretary), self.find_member(&signatories.deputy));
+        let roles = (0..).map(|index| match index {
             0 => Role::Chairperson,
-            _ if Some(at) == secretary => Role::Secretary,
-            _ if Some(at) == deputy => Role::Deputy,
+            _ if Some(index) == secretary => Role::Secretary,
+            _ if Some(index) == deputy => Role::Deputy,
             _ => Role::Member,
         });
         let member =
@@ -218,14 +223,14 @@ impl Beginning {
 }
 
 impl NewContest {
-    /// The distinct constituencies, in the order in which the options name them.
+    /// Returns the distinct constituencies, in the order in which the options name them.
     fn constituencies(&self) -> Vec<&str> {
         let mut known = BTreeSet::new();
         let named = self.options.iter().map(|option| option.constituency.as_str());
         named.filter(|name| !name.is_empty() && known.insert(*name)).collect()
     }
 
-    /// The seats of a maslikhat that go to party lists.
+    /// Returns the seats of a maslikhat that go to party lists.
     fn list_seats(&self) -> Option<u64> {
         self.seats.filter(|_| self.kind == Kind::Maslikhat && self.constituencies().is_empty())
     }
@@ -271,7 +276,8 @@ impl NewContest {
         self.options.iter().filter(|option| option.constituency == constituency).map(option).collect()
     }
 
-    /// The CSV header of the contest's protocols table: the station, the accounts, then the options in ballot order.
+    /// Returns the CSV header of the contest's protocols table: the station, the accounts, then the options in ballot
+    /// order.
     fn header(&self) -> String {
         let mut known = BTreeSet::new();
         let accounts: [&str; 6] = PROTOCOL_ACCOUNTS.map(Account::name);
@@ -282,21 +288,21 @@ impl NewContest {
 }
 
 impl Election {
-    /// Returns the files of `beginning`, with the rule, the law, the part and the commission of this election.
+    /// Returns the files of `setup`, using the rule, the law, the part and the commission of this election.
     ///
     /// # Errors
     ///
     /// Returns an error if an option is invalid, or if the commission table is unreadable or invalid.
-    pub fn empty_files(&self, beginning: &Beginning) -> Result<Vec<(String, String)>, Error> {
+    pub fn empty_files(&self, setup: &ElectionSetup) -> Result<Vec<(String, String)>, Error> {
         let (resolved, settings) = (self.resolve()?, &self.settings);
-        let part = settings.part.clone().unwrap_or_default();
-        let mut manifest = beginning.manifest(&Signatories { part, ..Signatories::default() });
+        let part = settings.hierarchy.part.clone().unwrap_or_default();
+        let mut manifest = setup.manifest(&Signatories { part, ..Signatories::default() });
         manifest.law = law_format(resolved.edition, settings.quorum);
         manifest.commission = resolved.commission()?.map(unspanned);
         for rule in manifest.contest.iter_mut().filter_map(|contest| contest.get_mut().rule.as_mut()) {
             *rule = unspanned(rule_format(&settings.choices));
         }
-        Ok(beginning.files_with(&manifest))
+        Ok(setup.files_with(&manifest))
     }
 }
 
@@ -319,7 +325,10 @@ fn protocols_source(contest: String) -> SourceFormat {
 }
 
 /// Formats a header and rows as CSV text.
-fn to_csv<R: IntoIterator<Item = C>, C: AsRef<[u8]>>(header: &[&str], rows: impl IntoIterator<Item = R>) -> String {
+pub(crate) fn to_csv<R: IntoIterator<Item = C>, C: AsRef<[u8]>>(
+    header: &[&str],
+    rows: impl IntoIterator<Item = R>,
+) -> String {
     let mut writer = csv::Writer::from_writer(Vec::new());
     // Writing to memory cannot fail, and all rows have the length of their header.
     let _ = writer.write_record(header);

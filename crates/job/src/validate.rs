@@ -11,17 +11,17 @@ use saylau_tally::mapping::Meaning;
 use saylau_tally::{Kind, Rule};
 
 use crate::contradictions::contradiction;
-use crate::election_folder::TOML;
-use crate::planned::ResolvedElection;
+use crate::paths::is_election_folder;
+use crate::resolve::ResolvedElection;
 use crate::{Error, Plan, Question};
 
 /// Duplicates are assumed to be accidental if they affect at most one ballot in this many.
 const BALLOTS_PER_DUPLICATE: u64 = 10;
 
 /// Returns an error if options conflict, or if an option is set without another that it requires.
-pub(crate) fn validate_option_combinations(resolved: &ResolvedElection) -> Result<(), Error> {
-    let ResolvedElection { settings, hints, decisions, .. } = resolved;
-    let has_second_round = !hints.second_round.is_empty() || hints.second_date.is_some();
+pub(crate) fn check_option_combinations(resolved: &ResolvedElection) -> Result<(), Error> {
+    let ResolvedElection { settings, details, decisions, .. } = resolved;
+    let has_second_round = !details.second_round.is_empty() || details.second_date.is_some();
     let (annuls, repeats) = (!decisions.annulled.is_empty(), !decisions.repeat_voting.is_empty());
     let has_decisions = annuls
         || decisions.replace
@@ -42,7 +42,7 @@ pub(crate) fn validate_option_combinations(resolved: &ResolvedElection) -> Resul
         ),
         ("--decided-on", "--lot, --ruling, --accept, --annul, --replace", decisions.day.is_some() && !has_decisions),
         ("--decided-by", "--lot, --ruling, --accept, --annul, --replace", decisions.author.is_some() && !has_decisions),
-        ("--by-election", "--completes", settings.is_by_election && resolved.levels.completes.is_none()),
+        ("--by-election", "--completes", resolved.hierarchy.is_by_election && resolved.hierarchy.completes.is_none()),
         ("--commission-name", "--commission", settings.commission_name.is_some() && resolved.members.is_none()),
     ];
     if let Some((option, other, _)) = requirements.into_iter().find(|(.., is_missing)| *is_missing) {
@@ -54,7 +54,7 @@ pub(crate) fn validate_option_combinations(resolved: &ResolvedElection) -> Resul
     if settings.merge_small && settings.no_merge_small {
         return Err(contradiction("--merge-small", "--no-merge-small").into());
     }
-    if hints.is_runoff && has_second_round {
+    if details.is_runoff && has_second_round {
         return Err(msg!("round-option-unneeded").into());
     }
     if settings.profile.is_some() && resolved.describes_columns() {
@@ -66,15 +66,15 @@ pub(crate) fn validate_option_combinations(resolved: &ResolvedElection) -> Resul
 /// Returns `true` if all the inputs and options can be applied to an existing election folder. Options about reading
 /// files are only allowed if files are being added, such as those of a runoff.
 pub(crate) fn can_amend_folder(
-    ResolvedElection { settings, hints, files, levels, decisions, .. }: &ResolvedElection,
+    ResolvedElection { settings, details, files, hierarchy, decisions, .. }: &ResolvedElection,
 ) -> bool {
-    let has_read_options = settings.has_file_options() || hints.second_date.is_some() || settings.profile.is_some();
-    files.iter().filter(|path| path.join(TOML).exists()).count() == 1
-        && levels.lower_commissions.is_empty()
+    let has_read_options = settings.has_file_options() || details.second_date.is_some() || settings.profile.is_some();
+    files.iter().filter(|path| is_election_folder(path)).count() == 1
+        && hierarchy.lower_commissions.is_empty()
         && settings.choices == DraftChoices::default()
-        && !hints.is_runoff
+        && !details.is_runoff
         && !(has_read_options
-            && hints.second_round.is_empty()
+            && details.second_round.is_empty()
             && decisions.repeat_voting.is_empty()
             && files.len() == 1)
 }
@@ -84,7 +84,7 @@ pub(crate) fn can_amend_folder(
 /// # Errors
 ///
 /// Returns an error if neither a kind nor a rule is set, or if the date is missing.
-pub fn has_rule_and_day(choices: &DraftChoices) -> Result<(), Error> {
+pub fn require_rule_and_date(choices: &DraftChoices) -> Result<(), Error> {
     if choices.kind == Kind::Custom && choices.rule.is_none() {
         return Err(msg!("rule-missing").into());
     }
@@ -107,16 +107,23 @@ pub(crate) fn reject_unused_options(choices: &DraftChoices, named_edition: Optio
         }
         _ => false,
     };
-    let (unused, by): (&[_], _) = match (choices.kind, choices.rule) {
-        (Kind::Custom, Some(rule @ (Rule::Majority | Rule::Question))) => {
-            (&[seats, method], format!("--rule {}", rule.name()))
-        }
-        (Kind::Custom, Some(rule @ Rule::Plurality)) => (&[threshold, base, method], format!("--rule {}", rule.name())),
-        (Kind::Custom, _) => return Ok(()),
-        (kind, Some(_)) => (&[("--rule", true)], format!("--kind {}", kind.name())),
-        (kind, _) if accepts_seats(kind) => (&[threshold, base, method], format!("--kind {}", kind.name())),
-        (kind, _) => (&[threshold, base, method, seats], format!("--kind {}", kind.name())),
+    let unused: &[_] = match (choices.kind, choices.rule) {
+        (Kind::Custom, Some(Rule::Majority | Rule::Question)) => &[seats, method],
+        (Kind::Custom, Some(Rule::Plurality)) => &[threshold, base, method],
+        (Kind::Custom, _) => &[],
+        (_, Some(_)) => &[("--rule", true)],
+        (kind, _) if accepts_seats(kind) => &[threshold, base, method],
+        _ => &[threshold, base, method, seats],
     };
+    let by = match choices.rule.filter(|_| choices.kind == Kind::Custom) {
+        Some(rule) => format!("--rule {}", rule.name()),
+        None => format!("--kind {}", choices.kind.name()),
+    };
+    reject_if_set(unused, &by)
+}
+
+/// Returns an error for the first of the `unused` options that is set. `by` is the option that does not use them.
+fn reject_if_set(unused: &[(&str, bool)], by: &str) -> Result<(), Error> {
     match unused.iter().find(|(_, is_set)| *is_set) {
         Some((option, _)) => Err(msg!("option-unused-by-rule", by, option).into()),
         None => Ok(()),
@@ -128,7 +135,7 @@ pub(crate) fn reject_unused_options(choices: &DraftChoices, named_edition: Optio
 /// # Errors
 ///
 /// Returns an error if an option does not apply to the chosen rule, or if `--rule stv` has no method.
-pub fn ranked_options_fit(choices: &DraftChoices) -> Result<(), Error> {
+pub fn check_ranked_options(choices: &DraftChoices) -> Result<(), Error> {
     let has_stv_method = matches!(choices.method, Some(MethodName::Scotland | MethodName::Portland));
     let Some(rule) = choices.rule.filter(|rule| rule.is_ranked()) else {
         return match choices.ranked.first_option() {
@@ -145,21 +152,15 @@ pub fn ranked_options_fit(choices: &DraftChoices) -> Result<(), Error> {
         return Err(msg!("instant-runoff-one-seat").into());
     }
     let unused = [
-        ("kind", choices.kind != Kind::Custom),
-        ("threshold", choices.threshold.is_some()),
-        ("base", choices.base.is_some()),
-        ("votes-each", choices.votes_each.is_some()),
-        ("method", !is_stv && choices.method.is_some()),
-        ("batch", is_stv && choices.ranked.batch),
-        ("until-two", is_stv && choices.ranked.until_two),
+        ("--kind", choices.kind != Kind::Custom),
+        ("--threshold", choices.threshold.is_some()),
+        ("--base", choices.base.is_some()),
+        ("--votes-each", choices.votes_each.is_some()),
+        ("--method", !is_stv && choices.method.is_some()),
+        ("--batch", is_stv && choices.ranked.batch),
+        ("--until-two", is_stv && choices.ranked.until_two),
     ];
-    match unused.into_iter().find(|(_, is_set)| *is_set) {
-        Some((option, _)) => {
-            let (by, option) = (format!("--rule {}", rule.name()), format!("--{option}"));
-            Err(msg!("option-unused-by-rule", by, option).into())
-        }
-        None => Ok(()),
-    }
+    reject_if_set(&unused, &format!("--rule {}", rule.name()))
 }
 
 /// Checks that every round has a date, as a stored result requires.
@@ -167,7 +168,7 @@ pub fn ranked_options_fit(choices: &DraftChoices) -> Result<(), Error> {
 /// # Errors
 ///
 /// Returns an error if there is a second round without a date.
-pub fn has_every_day(plan: &Plan) -> Result<(), Error> {
+pub fn require_second_date(plan: &Plan) -> Result<(), Error> {
     if plan.lacks_second_date {
         let error = Error::from(msg!("runoff-date-missing"));
         let question = Question::for_option(msg!("need-runoff-date"), "second-date", "DAY");
@@ -182,7 +183,7 @@ pub fn has_every_day(plan: &Plan) -> Result<(), Error> {
 /// # Errors
 ///
 /// Returns an error that lists the missing values.
-pub fn is_complete(plan: &Plan) -> Result<(), Error> {
+pub fn require_complete(plan: &Plan) -> Result<(), Error> {
     if plan.open == [Open::Seats] {
         return Err(msg!("seats-missing").into());
     }
@@ -205,7 +206,7 @@ pub fn is_complete(plan: &Plan) -> Result<(), Error> {
 /// # Errors
 ///
 /// Returns an error if there is more than one duplicate and duplicates exceed a tenth of the rows.
-pub fn ask_about_numbers(loaded: &Loaded) -> Result<(), Error> {
+pub fn check_duplicate_ballots(loaded: &Loaded) -> Result<(), Error> {
     let repeated = loaded.findings.iter().filter(|finding| finding.code == "ballot-repeated").count();
     let rows: u64 = loaded.sources.iter().map(|source| source.rows_read).sum();
     let mut ballots = loaded.mappings.iter().filter_map(|mapping| mapping.columns.get(&Meaning::Ballot)?.first());
@@ -227,10 +228,10 @@ pub(crate) fn require_voters_for_quorum(resolved: &ResolvedElection, plan: &Plan
     let mut constituencies =
         plan.count.iter().flat_map(|loaded| &loaded.election.contests).flat_map(|contest| &contest.constituencies);
     let has_voters =
-        resolved.hints.voters.is_some() || constituencies.any(|constituency| constituency.entitled.is_some());
+        resolved.details.voters.is_some() || constituencies.any(|constituency| constituency.entitled.is_some());
     if has_quorum
-        && resolved.levels.part.is_none()
-        && plan.are_ballots()
+        && resolved.hierarchy.part.is_none()
+        && plan.has_ballots()
         && !has_voters
         && !resolved.settings.is_provisional
     {
