@@ -440,7 +440,7 @@ test("required fields are marked, and a result is offered without scrolling", as
   const isInSight = "(box => box.height > 0 && box.bottom <= innerHeight)(document.querySelector('#ready-save').getBoundingClientRect())";
   await eventually(() => page.value(isInSight), "the bar");
   const findings = readFileSync(join((await download("#ready-save")).folder, "findings.csv"), "utf8");
-  assert.doesNotMatch(findings, /isn't the sum|the places make/);
+  assert.doesNotMatch(findings, /total-not-of-rows|total-differs/);
   await page.click("#ready-show");
   await eventually(async () => !await page.value(isInSight), "the bar to go");
 });
@@ -509,7 +509,7 @@ test("advice names the page's controls in every language", async () => {
   for (const language of ["kk", "ru", "en"]) {
     await page.click(`#language-${language}`);
     await page.awaits(`html[lang=${language}]`);
-    assert.ok((await page.text(".message")).includes(await page.text("label:has(#field-seats) span")));
+    assert.ok((await page.text(".message")).includes((await page.text("label:has(#field-seats) span")).replace(/ \(.*/, "")));
     assert.doesNotMatch(await cards(), FOR_THE_TERMINAL);
   }
 });
@@ -636,6 +636,8 @@ for (const [when, fields, isAsked] of [
     const { outcomes } = await sameAsTheCommand();
     assert.deepEqual(outcomes.map(({ seats }) => seats.map(list => `${list.option} ${list.seats}`).toSorted()), [["Ash 6", "Elm 3"], ["Ash 0", "Elm 2"]]);
     assert.equal(await page.has("#field-seats"), false);
+    await eventually(() => inFrame("frame.documentElement.dataset.language && frame.body.textContent.includes('largest remainders')"), "the report");
+    assert.deepEqual(await inFrame("[...frame.querySelectorAll('li, td, p')].map(one => one.textContent).filter(text => /--[a-z]/.test(text))"), []);
   });
 }
 

@@ -1,4 +1,5 @@
 // The third step: the report, the protocol, the downloads, and the command that gives the same.
+import { withControls } from "./advice.js";
 import { button, byId, fill, h, heading, save } from "./dom.js";
 import { command, commandLine, correctionsFile, lackingFields, used } from "./election.js";
 import { messageView, stopView, warningsView } from "./reading.js";
@@ -55,6 +56,11 @@ async function showSheet(name, prints = false) {
   const frame = h("iframe", { id: "frame", title: words()[name], scrolling: "no", srcdoc });
   frame.addEventListener("load", () => {
     adopt(frame);
+    // The report's assumptions and findings name the options that change them. The protocol is printed as it is.
+    for (const element of name === "report" && frame.contentDocument?.querySelectorAll(".assumed li, tr[class] > td") || []) {
+      const text = element.firstChild;
+      if (text?.nodeValue?.includes("--")) text.nodeValue = withControls(text.nodeValue);
+    }
     if (prints) frame.contentWindow?.print();
   });
   sheet.replaceChildren(frame);

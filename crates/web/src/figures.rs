@@ -24,12 +24,13 @@ pub(crate) fn contests(decided: &Decided) -> Value {
             .enumerate()
             .filter(|(index, count)| *index < MAX_STATIONS || flagged.contains(&count.station));
         let sums = count.sums().ok();
+        let papers = contest.constituencies.iter().map(|constituency| paper(constituency, sums.as_ref()));
         json!({
             "id": contest.id,
             "title": localised(|language| contest.title.get(language)),
             "runoff": contest.first_round().is_some(),
             "ranked": contest.ranked_reading().is_some(),
-            "papers": contest.constituencies.iter().map(|constituency| paper(constituency, sums.as_ref())).collect::<Value>(),
+            "papers": papers.collect::<Value>(),
             "stations": sent.map(|(_, count)| station(count)).collect::<Value>(),
         })
     };
