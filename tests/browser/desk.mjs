@@ -305,7 +305,7 @@ try {
     expect(rest.includes(said), `no ${said}, or not in its place: ${text}`);
     return rest.slice(rest.indexOf(said) + said.length);
   }, text.replace(/\s+/g, " "));
-  const early = ["Округ № 3", "Подсчитано участков: 2 из 4", "Д. Досова лидирует: 139 голос", "Не подсчитаны участки: № 011, № 012. Их избиратели (800) ещё могут изменить исход."];
+  const early = ["Округ № 3", "Подсчитано участков: 2 из 4", "Д. Досова лидирует: 139 голос", "Не подсчитаны участки: № 011, № 012. Оставшиеся избиратели (800) ещё могут изменить исход."];
   await chair.press("Ход подсчёта");
   await chair.picture("count");
   await chair.pictures("count");
@@ -336,7 +336,7 @@ try {
   await secretary.receive("11");
   await secretary.type("11");
   await typist.type("11");
-  const late = ["Округ № 3", "Подсчитано участков: 3 из 4", "Д. Досова лидирует: 210 голос", "Не подсчитан участок № 012. Их избиратели (400) ещё могут изменить исход."];
+  const late = ["Округ № 3", "Подсчитано участков: 3 из 4", "Д. Досова лидирует: 210 голос", "Не подсчитан участок № 012. Оставшиеся избиратели (400) ещё могут изменить исход."];
   await chair.until("3 из 4");
   says(await chair.text(), ...late);
   says(await inTheHall("3 из 4"), ...late);
@@ -358,7 +358,7 @@ try {
   await nobodyIsElected();
   await chair.press("Подвести итоги");
   await chair.picture("result");
-  says(await inTheHall("Итоги подведены"), "Считается избранным кандидат Д. Досова", "Их избиратели (400) могли бы изменить исход.");
+  says(await inTheHall("Итоги подведены"), "Считается избранным кандидат Д. Досова", "Оставшиеся избиратели (400) могли бы изменить исход.");
   expect(hall.heard.messages.length === 0, `the console of the hall says ${hall.heard.messages}`);
   let page = await result(chair);
   for (const said of ["Учтено 11 из 12 участков", "без следующих: 012 (400 избирателей)", "А. Ахметов"]) expect(page.includes(said), `the public page says ${said}: ${page.slice(0, 2000)}`);

@@ -356,7 +356,7 @@ mod tests {
             constituency: constituency.into(),
         };
         let contest = |kind, options| NewContest { kind, title: "Vote".into(), options, seats: None };
-        let beginning = ElectionSetup {
+        let setup = ElectionSetup {
             title: "Town".into(),
             date: date(2026, 12, 20),
             contests: vec![
@@ -367,8 +367,8 @@ mod tests {
             commission: Vec::new(),
         };
         let folder = tempfile::tempdir().unwrap();
-        let definition = load_from_texts(&beginning.files()).unwrap();
-        put(folder.path(), &beginning.files()).unwrap();
+        let definition = load_from_texts(&setup.files()).unwrap();
+        put(folder.path(), &setup.files()).unwrap();
         assert_eq!(read(folder.path()).unwrap(), definition);
         let second = &definition.stations[1];
         assert_eq!((second.name.as_str(), second.on_list), ("School, 002", Some(120)));
@@ -377,7 +377,7 @@ mod tests {
         assert_eq!(lines, ["on_list", "received", "issued", "unused", "in_boxes", "invalid", "B", "Against all"]);
         assert_eq!(definition.sheets().count(), 4);
 
-        let unfit = ElectionSetup { stations: vec![station("001", "3")], ..beginning };
-        assert!(load_from_texts(&unfit.files()).unwrap_err().to_string().contains("there is no constituency `3`"));
+        let invalid = ElectionSetup { stations: vec![station("001", "3")], ..setup };
+        assert!(load_from_texts(&invalid.files()).unwrap_err().to_string().contains("there is no constituency `3`"));
     }
 }

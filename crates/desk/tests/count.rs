@@ -32,8 +32,8 @@ fn assert_in_order(page: &str, all: &[&str]) {
 fn outcome_is_open_while_missing_voters_reach_the_lead() {
     // A has 60 votes and B 39, so 21 more for B make a tie.
     for (voters, text, is_open) in [
-        ("20", "Their registered voters (20) cannot change the outcome.", false),
-        ("21", "Their voters (21) can still change the outcome.", true),
+        ("20", "The remaining registered voters (20) cannot change the outcome.", false),
+        ("21", "The remaining voters (21) can still change the outcome.", true),
         ("", "It is not known whether the missing stations can change the outcome.", true),
     ] {
         let folder = tempfile::tempdir().unwrap();
@@ -194,7 +194,7 @@ fn three_contests_are_counted_together() {
     assert_in_order(&both[0].get("/count").body, &["The seats go to A", "6", "B", "4", "A and C are elected."]);
     let page = both[0].get("/stations");
     assert_eq!(both[0].send(&page, "/stations", &[("stations", "2; Club; 300; 1")]).status, 303);
-    assert_eq!(both[0].get("/count").body.matches("Their voters (300) can still change").count(), 2);
+    assert_eq!(both[0].get("/count").body.matches("The remaining voters (300) can still change").count(), 2);
 }
 
 #[test]

@@ -229,6 +229,23 @@ fn closing_needs_acceptances_and_correction_needs_two_people() {
     assert_eq!(desk.night.acceptances().len(), 1);
 }
 
+#[test]
+fn actions_of_earlier_releases_keep_their_stored_form() {
+    for action in [
+        r#"{"invite":{"id":"4","name":"Dana","role":"typist"}}"#,
+        r#"{"read":{"sheet":{"station":"1","contest":"c"},"paper":1,"figures":{"a":6}}}"#,
+        r#"{"go-without":{"sheets":[],"reason":"snow"}}"#,
+        r#"{"accept-found":{"code":"x","contest":null,"station":null,"reason":"checked"}}"#,
+        r#"{"enlist":{"stations":[]}}"#,
+        r#"{"strike":{"station":"3","reason":"a total"}}"#,
+        r#"{"decide":{"contest":"c","constituency":"1","question":"winner","among":["a"],"chosen":["a"],"by":"ruling"}}"#,
+    ] {
+        let stored = format!(r#"{{"at":"2026-12-20T21:00:00","by":"1","deed":{action}}}"#);
+        let event: Event = serde_json::from_str(&stored).unwrap();
+        assert_eq!(serde_json::to_string(&event).unwrap(), stored);
+    }
+}
+
 /// Returns a station to add after setup.
 fn added() -> Station {
     Station { id: id("3"), ..town().stations.remove(0) }

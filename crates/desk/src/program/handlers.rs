@@ -81,8 +81,8 @@ fn dispatch(desk: &mut Desk, request: &Request, words: &Words) -> Result<Respons
                     *line = words.line(&desk.night, &sheet, line);
                 }
                 let status = if matches!(failure, Failure::Refused(_)) { 422 } else { 500 };
-                let context = Context { desk, request, words, person: &person, fields: &request.form };
-                Ok(Response { status, ..views::page(&context, form.page(), Some(Notice::error(&failure, words)))? })
+                let ctx = Context { desk, request, words, person: &person, fields: &request.form };
+                Ok(Response { status, ..views::page(&ctx, form.page(), Some(Notice::error(&failure, words)))? })
             })
         }
     }
@@ -176,9 +176,9 @@ fn sign_in(desk: &mut Desk, request: &Request, words: &Words) -> Result<Response
     };
     let restored = request.with_form(path, form);
     let page = if let Route::Form(form) = Route::parse(true, &restored.path) { form.page() } else { Page::Board };
-    let context = Context { desk, request: &restored, words, person: &person, fields: &restored.form };
+    let ctx = Context { desk, request: &restored, words, person: &person, fields: &restored.form };
     let notice = Notice { text: tr!(words, "desk-sign-in-restored"), is_error: false };
-    Ok(views::page(&context, page, Some(notice))?.with_cookie(&desk.cookie, &cookie))
+    Ok(views::page(&ctx, page, Some(notice))?.with_cookie(&desk.cookie, &cookie))
 }
 
 /// A token that changes whenever the page may change.

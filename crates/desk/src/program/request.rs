@@ -32,11 +32,11 @@ pub(super) struct Request {
 }
 
 impl Request {
-    /// Reads a request to the desk at `port`. Returns an HTTP status if the request is rejected.
-    pub(super) async fn read(request: axum::extract::Request, port: u16) -> Result<Self, u16> {
+    /// Reads a request to the desk at `local_port`. Returns an HTTP status if the request is rejected.
+    pub(super) async fn read(request: axum::extract::Request, local_port: u16) -> Result<Self, u16> {
         let (head, body) = request.into_parts();
         let header = |name| head.headers.get(name).map(|value| String::from_utf8_lossy(value.as_bytes()).into_owned());
-        let hosts = [format!("127.0.0.1:{port}"), format!("localhost:{port}")];
+        let hosts = [format!("127.0.0.1:{local_port}"), format!("localhost:{local_port}")];
         // Check the host name to prevent DNS rebinding.
         let host = header("Host").filter(|host| hosts.contains(host)).ok_or(421_u16)?;
         let post = match head.method {

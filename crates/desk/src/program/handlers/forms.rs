@@ -94,8 +94,8 @@ pub(super) fn submit(
             match additional_stations(form.get("stations"), &definition.election, &definition.stations, words) {
                 Ok(stations) => (Action::AddStations { stations }, "/stations".to_owned()),
                 Err(errors) => {
-                    let context = Context { desk, request, words, person: user, fields: form };
-                    return Ok(Response { status: 422, ..views::stations(&context, None, errors)? });
+                    let ctx = Context { desk, request, words, person: user, fields: form };
+                    return Ok(Response { status: 422, ..views::stations(&ctx, None, errors)? });
                 }
             }
         }
@@ -111,15 +111,15 @@ pub(super) fn submit(
             if blockers.is_empty() {
                 return Ok(Response::redirect("/close#result"));
             }
-            let context = Context { desk, request, words, person: user, fields: form };
-            return Ok(Response { status: 422, ..views::close(&context, None, blockers)? });
+            let ctx = Context { desk, request, words, person: user, fields: form };
+            return Ok(Response { status: 422, ..views::close(&ctx, None, blockers)? });
         }
         Form::Correct => {
             let correction = correction(desk, form)?;
             desk.night.decide(&user.id, desk.store.now()?, Action::Correct(correction.clone()))?;
             if let Some(warnings) = unseen_warnings(&desk.night.correction_anomalies(&correction), form, desk, words) {
-                let context = Context { desk, request, words, person: user, fields: form };
-                return Ok(Response { status: 422, ..views::correct(&context, None, warnings)? });
+                let ctx = Context { desk, request, words, person: user, fields: form };
+                return Ok(Response { status: 422, ..views::correct(&ctx, None, warnings)? });
             }
             (Action::Correct(correction), "/correct".to_owned())
         }
@@ -228,9 +228,9 @@ fn set_up(desk: &mut Desk, request: &Request, user: &Person, words: &Words) -> R
     if desk.store.has_request(&request_id)? {
         return Ok(Response::redirect("/people"));
     }
-    let context = Context { desk, request, words, person: user, fields: form };
+    let ctx = Context { desk, request, words, person: user, fields: form };
     if form.get("checked") == "no" {
-        return views::setup(&context, None, Vec::new());
+        return views::setup(&ctx, None, Vec::new());
     }
     let people = people(form);
     if people.len() < 3 {
@@ -241,7 +241,7 @@ fn set_up(desk: &mut Desk, request: &Request, user: &Person, words: &Words) -> R
     } else {
         let errors = errors(form, words);
         if !errors.is_empty() {
-            return Ok(Response { status: 422, ..views::setup(&context, None, errors)? });
+            return Ok(Response { status: 422, ..views::setup(&ctx, None, errors)? });
         }
         let files = election(form, words)?.files_signed_by(&signatories(form));
         match folder::load_from_texts(&files) {
@@ -249,7 +249,7 @@ fn set_up(desk: &mut Desk, request: &Request, user: &Person, words: &Words) -> R
             // A position in the generated file means nothing to the user.
             Err(FolderError::Election(error)) => {
                 let error = error.message_in(words.language()).to_owned();
-                return Ok(Response { status: 422, ..views::setup(&context, None, vec![error])? });
+                return Ok(Response { status: 422, ..views::setup(&ctx, None, vec![error])? });
             }
             Err(other) => return Err(other.into()),
         }
@@ -296,9 +296,9 @@ fn save_entry(desk: &mut Desk, request: &Request, user: &Person, words: &Words) 
         // Report a missing line before any anomaly.
         desk.night.decide(&user.id, desk.store.now()?, action.clone())?;
         if let Some((text, seen)) = unseen_warnings(&anomalies(desk, &sheet, form, true), form, desk, words) {
-            let context = Context { desk, request, words, person: user, fields: form };
+            let ctx = Context { desk, request, words, person: user, fields: form };
             let draft = Draft { typed: form, text, seen };
-            return Ok(Response { status: 422, ..views::entry_form(&context, &sheet, draft, None)? });
+            return Ok(Response { status: 422, ..views::entry_form(&ctx, &sheet, draft, None)? });
         }
     }
     desk.perform(&user.id, &request_id, action)?;

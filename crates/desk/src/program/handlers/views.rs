@@ -29,88 +29,82 @@ use crate::route::Page;
 const SANDBOX: &str = "sandbox allow-scripts allow-downloads allow-modals allow-popups";
 
 /// Renders a page. If that fails or is not allowed, renders the board with the reason.
-pub(super) fn page(context: &Context, page: Page, notice: Option<Notice>) -> Result<Response, Failure> {
-    if context.desk.night.definition().is_none() {
-        return setup(context, notice, Vec::new());
+pub(super) fn page(ctx: &Context, page: Page, notice: Option<Notice>) -> Result<Response, Failure> {
+    if ctx.desk.night.definition().is_none() {
+        return setup(ctx, notice, Vec::new());
     }
-    try_page(context, page, notice).or_else(|failure| {
+    try_page(ctx, page, notice).or_else(|failure| {
         let status = if matches!(failure, Failure::Refused(_)) { 200 } else { 500 };
-        Ok(Response { status, ..board(context, Some(Notice::error(&failure, context.words)))? })
+        Ok(Response { status, ..board(ctx, Some(Notice::error(&failure, ctx.words)))? })
     })
 }
 
-fn try_page(context: &Context, page: Page, notice: Option<Notice>) -> Result<Response, Failure> {
-    let night = &context.desk.night;
-    if context.person.role < page.min_role() {
+fn try_page(ctx: &Context, page: Page, notice: Option<Notice>) -> Result<Response, Failure> {
+    let night = &ctx.desk.night;
+    if ctx.person.role < page.min_role() {
         return Err(Error::Forbidden.into());
     }
     if matches!(page, Page::Protocol | Page::Pdf) {
         night.check_signable()?;
     }
     match page {
-        Page::Board => board(context, notice),
+        Page::Board => board(ctx, notice),
         Page::Count => {
-            let count = context.desk.count(Audience::Commission, context.words);
-            html(&CountPage { frame: page_frame(context, notice), count })
+            let count = ctx.desk.count(Audience::Commission, ctx.words);
+            html(&CountPage { frame: page_frame(ctx, notice), count })
         }
-        Page::Receive => receive(context, notice),
-        Page::Type => typing(context, notice),
+        Page::Receive => receive(ctx, notice),
+        Page::Type => typing(ctx, notice),
         Page::Sheet => {
-            let sheet = sheet(context.fields)?;
-            let page =
-                SheetPage::new(page_frame(context, notice), night, &sheet, new_secret()?, context.desk.store.now()?);
+            let sheet = sheet(ctx.fields)?;
+            let page = SheetPage::new(page_frame(ctx, notice), night, &sheet, new_secret()?, ctx.desk.store.now()?);
             html(&page.ok_or(Error::UnknownSheet)?)
         }
-        Page::Setup if !night.has_papers() => setup(context, notice, Vec::new()),
+        Page::Setup if !night.has_papers() => setup(ctx, notice, Vec::new()),
         Page::Setup => Err(Error::AlreadySetUp.into()),
-        Page::Stations => stations(context, notice, Vec::new()),
+        Page::Stations => stations(ctx, notice, Vec::new()),
         Page::Blank => {
             let definition = night.definition().ok_or(Error::NotSetUp)?;
-            let only = station(definition, context.fields.get("station")).map(|station| &station.id).ok();
-            let page =
-                Blank::new(page_frame(context, notice), definition, |one| only.is_none_or(|only| *only == one.id));
+            let only = station(definition, ctx.fields.get("station")).map(|station| &station.id).ok();
+            let page = Blank::new(page_frame(ctx, notice), definition, |one| only.is_none_or(|only| *only == one.id));
             html(&page)
         }
-        Page::Close => close(context, notice, context.desk.open_questions(context.fields, context.words.language())),
-        Page::Correct => correct(context, notice, Default::default()),
+        Page::Close => close(ctx, notice, ctx.desk.open_questions(ctx.fields, ctx.words.language())),
+        Page::Correct => correct(ctx, notice, Default::default()),
         Page::Protocol => {
-            let page = protocol_page(&context.desk.result(night.records().len()), context.words.language())?;
+            let page = protocol_page(&ctx.desk.result(night.records().len()), ctx.words.language())?;
             Ok(Response { policy: SANDBOX, ..Response::new(200, HTML, page) })
         }
-        Page::People => people(context, notice, &[]),
-        Page::Slips => match &context.desk.slips {
-            Some((issuer, slips)) if session(context.desk, context.request).as_ref() == Some(issuer) => {
-                people(context, notice, slips)
+        Page::People => people(ctx, notice, &[]),
+        Page::Slips => match &ctx.desk.slips {
+            Some((issuer, slips)) if session(ctx.desk, ctx.request).as_ref() == Some(issuer) => {
+                people(ctx, notice, slips)
             }
-            _ => people(
-                context,
-                notice.or(Some(Notice { text: tr!(context.words, "desk-slips-gone"), is_error: false })),
-                &[],
-            ),
+            _ => people(ctx, notice.or(Some(Notice { text: tr!(ctx.words, "desk-slips-gone"), is_error: false })), &[]),
         },
         Page::Log => {
-            let events = context.desk.store.events()?;
-            html(&Log::new(page_frame(context, notice), night, &events))
+            let events = ctx.desk.store.events()?;
+            html(&Log::new(page_frame(ctx, notice), night, &events))
         }
-        Page::Pdf => Ok(Response::new(200, "application/pdf", context.desk.protocol(context.words.language())?)),
+        Page::Pdf => Ok(Response::new(200, "application/pdf", ctx.desk.protocol(ctx.words.language())?)),
         Page::Changes if night.records().len() < 2 => Err(Error::NoEarlierResult.into()),
         Page::Changes => {
             let results = night.records().len();
-            let both = compare(&context.desk.result(results - 1), &context.desk.result(results))?;
-            let text = render_comparison(&both, context.words.language());
+            let both = compare(&ctx.desk.result(results - 1), &ctx.desk.result(results))?;
+            let text = render_comparison(&both, ctx.words.language());
             Ok(Response::new(200, TEXT, text))
         }
-        Page::Result(name) => Ok(result_file_response(context, name)),
-        Page::Unknown => Ok(not_found(context)),
+        Page::Result(name) => Ok(result_file_response(ctx, name)),
+        Page::Unknown => Ok(not_found(ctx)),
     }
 }
 
-fn page_frame<'a>(context: &Context<'a>, notice: Option<Notice>) -> Frame<'a> {
-    frame(context.desk, context.request, context.words, Some(context.person), notice)
+fn page_frame<'a>(ctx: &Context<'a>, notice: Option<Notice>) -> Frame<'a> {
+    frame(ctx.desk, ctx.request, ctx.words, Some(ctx.person), notice)
 }
 
-fn not_found(context: &Context) -> Response {
-    Response::new(404, TEXT, tr!(context.words, "desk-page-not-found"))
+fn not_found(ctx: &Context) -> Response {
+    Response::new(404, TEXT, tr!(ctx.words, "desk-page-not-found"))
 }
 
 /// Returns `true` if the folder has an election that was not created with the setup form.
@@ -119,9 +113,9 @@ pub(super) fn is_made_by_hand(desk: &Desk) -> Result<bool, Failure> {
 }
 
 /// Renders the setup form with the submitted or the saved input.
-pub(super) fn setup(context: &Context, notice: Option<Notice>, errors: Vec<String>) -> Result<Response, Failure> {
-    let desk = context.desk;
-    let mut typed = Fields(context.fields.0.clone());
+pub(super) fn setup(ctx: &Context, notice: Option<Notice>, errors: Vec<String>) -> Result<Response, Failure> {
+    let desk = ctx.desk;
+    let mut typed = Fields(ctx.fields.0.clone());
     if !typed.has("title") && desk.night.definition().is_some() {
         let draft = desk.store.saved_setup()?.and_then(|typed| serde_json::from_str(&typed).ok());
         typed = draft.map_or(typed, Fields);
@@ -130,60 +124,60 @@ pub(super) fn setup(context: &Context, notice: Option<Notice>, errors: Vec<Strin
         typed.0.push(("date".to_owned(), desk.store.now()?.date().to_string()));
     }
     let (request_id, known) = (new_secret()?, is_made_by_hand(desk)?);
-    let page = Setup { frame: page_frame(context, notice), request_id, known, typed, errors };
+    let page = Setup { frame: page_frame(ctx, notice), request_id, known, typed, errors };
     html(&page)
 }
 
 /// Renders the Stations page with the errors in the submitted stations.
-pub(super) fn stations(context: &Context, notice: Option<Notice>, errors: Vec<String>) -> Result<Response, Failure> {
-    let (typed, request_id) = (context.fields.get("stations"), request_ids()?);
-    let page = Stations::new(page_frame(context, notice), &context.desk.night, typed, errors, request_id);
+pub(super) fn stations(ctx: &Context, notice: Option<Notice>, errors: Vec<String>) -> Result<Response, Failure> {
+    let (typed, request_id) = (ctx.fields.get("stations"), request_ids()?);
+    let page = Stations::new(page_frame(ctx, notice), &ctx.desk.night, typed, errors, request_id);
     html(&page)
 }
 
-fn board(context: &Context, notice: Option<Notice>) -> Result<Response, Failure> {
-    let page = Board::new(page_frame(context, notice), &context.desk.night, context.person, context.fields);
+fn board(ctx: &Context, notice: Option<Notice>) -> Result<Response, Failure> {
+    let page = Board::new(page_frame(ctx, notice), &ctx.desk.night, ctx.person, ctx.fields);
     html(&page)
 }
 
-fn receive(context: &Context, notice: Option<Notice>) -> Result<Response, Failure> {
-    let definition = context.desk.night.definition().ok_or(Error::NotSetUp)?;
-    let number = context.fields.get("station");
+fn receive(ctx: &Context, notice: Option<Notice>) -> Result<Response, Failure> {
+    let definition = ctx.desk.night.definition().ok_or(Error::NotSetUp)?;
+    let number = ctx.fields.get("station");
     let (station, notice) = match station(definition, number) {
         Ok(station) => (Some(station), notice),
         Err(_) if number.is_empty() => (None, notice),
-        Err(error) => (None, Some(Notice::error(&error.into(), context.words))),
+        Err(error) => (None, Some(Notice::error(&error.into(), ctx.words))),
     };
-    let page = Receive::new(page_frame(context, notice), &context.desk.night, station, new_secret()?);
+    let page = Receive::new(page_frame(ctx, notice), &ctx.desk.night, station, new_secret()?);
     html(&page)
 }
 
 /// Renders the entry form for a station, or a choice if several of its sheets need an entry.
-fn typing(context: &Context, notice: Option<Notice>) -> Result<Response, Failure> {
-    let night = &context.desk.night;
+fn typing(ctx: &Context, notice: Option<Notice>) -> Result<Response, Failure> {
+    let night = &ctx.desk.night;
     let definition = night.definition().ok_or(Error::NotSetUp)?;
-    let station = station(definition, context.fields.get("station"))?;
-    let contest = context.fields.get("contest");
+    let station = station(definition, ctx.fields.get("station"))?;
+    let contest = ctx.fields.get("contest");
     let sheets = definition.contests_at(station).filter(|one| contest.is_empty() || one.id.as_str() == contest);
     let sheets = sheets.map(|one| SheetId { station: station.id.clone(), contest: one.id.clone() });
     let (waiting, others): (Vec<SheetId>, Vec<SheetId>) =
-        sheets.partition(|sheet| night.can_type(&context.person.id, sheet));
+        sheets.partition(|sheet| night.can_type(&ctx.person.id, sheet));
     match (waiting.as_slice(), others.first()) {
         ([sheet], _) => {
-            let saved_input = saved_input(context, sheet)?;
-            entry_form(context, sheet, Draft { typed: &saved_input, text: String::new(), seen: String::new() }, notice)
+            let saved_input = saved_input(ctx, sheet)?;
+            entry_form(ctx, sheet, Draft { typed: &saved_input, text: String::new(), seen: String::new() }, notice)
         }
         ([], None) => Err(Error::UnknownSheet.into()),
         // Validate an empty entry to find out why the user cannot type this sheet.
-        ([], Some(_)) if notice.is_some() => board(context, notice),
+        ([], Some(_)) if notice.is_some() => board(ctx, notice),
         ([], Some(other)) => {
             let paper = night.sheets().get(other).map_or(0, |sheet| sheet.papers.len());
             let empty_entry = Action::Enter { sheet: other.clone(), paper, figures: Figures::new() };
-            let why = night.decide(&context.person.id, context.desk.store.now()?, empty_entry).err();
+            let why = night.decide(&ctx.person.id, ctx.desk.store.now()?, empty_entry).err();
             Err(why.unwrap_or(Error::NotReceived).into())
         }
         (several, _) => {
-            let page = Choose::new(page_frame(context, notice), night, station, several);
+            let page = Choose::new(page_frame(ctx, notice), night, station, several);
             html(&page)
         }
     }
@@ -191,28 +185,28 @@ fn typing(context: &Context, notice: Option<Notice>) -> Result<Response, Failure
 
 /// Renders the entry form with earlier input.
 pub(super) fn entry_form(
-    context: &Context,
+    ctx: &Context,
     sheet: &SheetId,
     draft: Draft,
     notice: Option<Notice>,
 ) -> Result<Response, Failure> {
     // Reuse the request ID, so that the entry counts once even if a response was lost.
-    let request_id = match context.fields.get("request") {
+    let request_id = match ctx.fields.get("request") {
         "" => new_secret()?,
         request_id => request_id.to_owned(),
     };
-    let page = EntryForm::new(page_frame(context, notice), &context.desk.night, sheet, draft, request_id);
+    let page = EntryForm::new(page_frame(ctx, notice), &ctx.desk.night, sheet, draft, request_id);
     html(&page.ok_or(Error::UnknownSheet)?)
 }
 
 /// Returns the user's input for a sheet, from the rejected form or else from the saved draft.
-fn saved_input(context: &Context, sheet: &SheetId) -> Result<Fields, Failure> {
-    let here = typed_lines(context.fields);
+fn saved_input(ctx: &Context, sheet: &SheetId) -> Result<Fields, Failure> {
+    let here = typed_lines(ctx.fields);
     if !here.is_empty() {
         return Ok(Fields(here));
     }
-    let paper = context.desk.night.sheets().get(sheet).map_or(0, |sheet| sheet.papers.len());
-    let draft = context.desk.store.draft(&context.person.id, sheet, paper)?;
+    let paper = ctx.desk.night.sheets().get(sheet).map_or(0, |sheet| sheet.papers.len());
+    let draft = ctx.desk.store.draft(&ctx.person.id, sheet, paper)?;
     Ok(Fields(draft.and_then(|draft| serde_json::from_str(&draft).ok()).unwrap_or_default()))
 }
 
@@ -228,59 +222,55 @@ fn request_ids() -> Result<impl Fn() -> String, Failure> {
 }
 
 /// Renders the Close page.
-pub(super) fn close(context: &Context, notice: Option<Notice>, blockers: Vec<Blocker>) -> Result<Response, Failure> {
-    let desk = context.desk;
-    let (count, warnings) = desk.count_with_warnings(context.words);
+pub(super) fn close(ctx: &Context, notice: Option<Notice>, blockers: Vec<Blocker>) -> Result<Response, Failure> {
+    let desk = ctx.desk;
+    let (count, warnings) = desk.count_with_warnings(ctx.words);
     let result = (blockers, desk.last_result());
-    let page = Close::new(page_frame(context, notice), &desk.night, warnings, result, context.fields, request_ids()?);
+    let page = Close::new(page_frame(ctx, notice), &desk.night, warnings, result, ctx.fields, request_ids()?);
     html(
         &page.with_count(count, desk.figures_digest()).marking_void(&folder::void_decisions(&desk.folder, &desk.night)),
     )
 }
 
 /// Renders the corrections. `warnings` has the anomalies that a new one would introduce.
-pub(super) fn correct(
-    context: &Context,
-    notice: Option<Notice>,
-    warnings: (String, String),
-) -> Result<Response, Failure> {
-    let definition = context.desk.night.definition().ok_or(Error::NotSetUp)?;
-    let number = context.fields.get("station");
-    let contest = match (context.fields.get("contest"), definition.election.contests.first()) {
+pub(super) fn correct(ctx: &Context, notice: Option<Notice>, warnings: (String, String)) -> Result<Response, Failure> {
+    let definition = ctx.desk.night.definition().ok_or(Error::NotSetUp)?;
+    let number = ctx.fields.get("station");
+    let contest = match (ctx.fields.get("contest"), definition.election.contests.first()) {
         ("", Some(first)) => Some(first.id.clone()),
         (contest, _) => Id::new(contest).ok(),
     };
     let (station, notice) = match station(definition, number) {
         Ok(station) => (Some(station.id.clone()), notice),
         Err(_) if number.is_empty() => (None, notice),
-        Err(error) => (None, Some(Notice::error(&error.into(), context.words))),
+        Err(error) => (None, Some(Notice::error(&error.into(), ctx.words))),
     };
     let sheet = station.zip(contest).map(|(station, contest)| SheetId { station, contest });
     let request_id = request_ids()?;
-    let (night, typed) = (&context.desk.night, (context.fields, warnings));
-    let page = Correct::new(page_frame(context, notice), night, context.person, sheet.as_ref(), typed, request_id);
+    let (night, typed) = (&ctx.desk.night, (ctx.fields, warnings));
+    let page = Correct::new(page_frame(ctx, notice), night, ctx.person, sheet.as_ref(), typed, request_id);
     html(&page)
 }
 
-fn people(context: &Context, notice: Option<Notice>, slips: &[(Person, String)]) -> Result<Response, Failure> {
-    let people = context.desk.night.people().iter().map(|person| PersonRow::new(person, context.words));
+fn people(ctx: &Context, notice: Option<Notice>, slips: &[(Person, String)]) -> Result<Response, Failure> {
+    let people = ctx.desk.night.people().iter().map(|person| PersonRow::new(person, ctx.words));
     let page = People {
-        frame: page_frame(context, notice),
+        frame: page_frame(ctx, notice),
         request_id: new_secret()?,
         people: people.collect(),
-        slips: slips.iter().map(|(person, code)| (PersonRow::new(person, context.words), code.clone())).collect(),
-        address: context.desk.address.clone(),
-        may_edit_setup: !context.desk.night.has_papers(),
+        slips: slips.iter().map(|(person, code)| (PersonRow::new(person, ctx.words), code.clone())).collect(),
+        address: ctx.desk.address.clone(),
+        may_edit_setup: !ctx.desk.night.has_papers(),
     };
     html(&page)
 }
 
 /// Serves a file of the last result.
-fn result_file_response(context: &Context, name: &str) -> Response {
+fn result_file_response(ctx: &Context, name: &str) -> Response {
     let is_plain = name.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-'));
-    let folder = context.desk.result(context.desk.night.records().len());
+    let folder = ctx.desk.result(ctx.desk.night.records().len());
     // Open regular files only. On Windows, `con` is the console in every folder, and reading it blocks.
-    let Some(Ok(bytes)) = is_plain.then(|| result_file(&folder.join(name))) else { return not_found(context) };
+    let Some(Ok(bytes)) = is_plain.then(|| result_file(&folder.join(name))) else { return not_found(ctx) };
     let kind = match name.rsplit('.').next() {
         Some("html") => HTML,
         Some("json") => "application/json",
