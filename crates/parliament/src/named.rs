@@ -16,14 +16,14 @@ macro_rules! named {
             /// Every value, in the order of the law.
             pub const ALL: &'static [Self] = &[$(Self::$Variant,)+];
 
-            /// The name used in files and message keys.
+            /// Returns the name used in files and message keys.
             pub const fn name(self) -> &'static str {
                 match self {
                     $(Self::$Variant => $name,)+
                 }
             }
 
-            /// The value of this name.
+            /// Looks up a value by name.
             pub fn from_name(name: &str) -> Option<Self> {
                 Self::ALL.iter().copied().find(|value| value.name() == name)
             }

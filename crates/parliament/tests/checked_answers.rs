@@ -3,7 +3,7 @@
 use saylau_parliament::calendar::messages::{FLAGS, STEPS};
 use saylau_parliament::calendar::{Answer, Facts, Matter, answer};
 
-/// The answer, all of whose steps and flags have a listed key with exactly the listed values.
+/// Returns the answer, after checking that each step and flag has a declared key and exactly the declared arguments.
 pub(crate) fn ask(matter: Matter, facts: &Facts) -> Answer {
     let answer = answer(matter, facts).expect("the dates are within range");
     let exceptions = answer.barred.iter().chain(&answer.disputed).map(|exception| &exception.reason);

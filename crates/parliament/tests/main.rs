@@ -1,6 +1,6 @@
-//! Votes, procedures, dates, persons and compositions against the articles they rest on.
+//! Tests votes, procedures, dates, eligibility and compositions against their articles.
 
-// In a test an unwrap that fails is a failed test.
+// A failed unwrap is a failed test.
 #![allow(clippy::unwrap_used)]
 
 mod calendar_elections;

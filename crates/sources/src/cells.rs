@@ -109,7 +109,7 @@ pub fn quote(text: &str) -> String {
     String::from_utf8_lossy(&quote_bytes(text.as_bytes())).into_owned()
 }
 
-/// Like [`quote`], for bytes that may be no text.
+/// Like [`quote`], for bytes that may not be UTF-8.
 pub fn quote_bytes(bytes: &[u8]) -> Vec<u8> {
     let mut cell = vec![b'"'; 2 * bytes.len() + 2];
     let (.., length) = csv_core::quote(bytes, &mut cell[1..], b'"', b'"', true);
@@ -135,7 +135,7 @@ pub fn cell_span(raw: &[u8], delimiter: u8, column: usize) -> Option<Range<usize
     span
 }
 
-/// The line ends before a cell of a row, and its column in characters from the start of its line, 1 for the first.
+/// Returns the number of line breaks before a cell of a row, and its 1-based character column on its line.
 pub(crate) fn cell_place(raw: &[u8], delimiter: u8, column: usize) -> Option<(u64, u64)> {
     let span = cell_span(raw, delimiter, column)?;
     let before = &raw[..span.start];

@@ -9,7 +9,7 @@ use crate::input::ReadAt;
 
 /// The state of an input. Equal versions have equal contents.
 pub(crate) enum FileVersion {
-    /// Bytes that a program handed over.
+    /// In-memory bytes.
     Held(Arc<dyn ReadAt>),
     /// A file with its length and the time of its last change.
     OnDisk(PathBuf, u64, SystemTime),
@@ -39,7 +39,7 @@ impl PartialEq for FileVersion {
     }
 }
 
-/// Unlike the time of modification, this one cannot be set by a program that copies a file.
+/// Returns the change time, which unlike the modification time cannot be set by a program that copies a file.
 #[cfg(unix)]
 fn last_change(metadata: &Metadata) -> Option<SystemTime> {
     use std::os::unix::fs::MetadataExt;

@@ -93,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn ambiguous_date_is_no_day() {
+    fn ambiguous_date_is_rejected() {
         let days = ["2004-09-19", "19.9.2004", "9/19/2004", "3/4/2004", "31.02.2004", "19.09.04"].map(day);
         let right = Some(Date::constant(2004, 9, 19));
         assert_eq!(days, [right, right, right, None, None, None]);

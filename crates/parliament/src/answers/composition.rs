@@ -1,4 +1,4 @@
-//! A Chamber put together, for a terminal.
+//! Renders the composition of a Chamber for a terminal.
 
 use std::collections::BTreeMap;
 
@@ -18,8 +18,8 @@ pub enum Chamber {
     Senate,
 }
 
-/// The Chamber in words: the seats of each part, those of each party, and what is open. `names` gives the names of parties.
-/// Lines end with `\n`.
+/// Renders the seats of each part and party, and the open seats. `names` gives the names of parties. Lines end with
+/// `\n`.
 pub fn render_composition(
     chamber: Chamber,
     composition: &Composition,
@@ -57,7 +57,7 @@ pub fn render_composition(
     text
 }
 
-/// The parties, the largest first, those without one last.
+/// Sorts the parties by size, with independents last.
 fn by_seats(composition: &Composition) -> Vec<(Option<&Id>, u64)> {
     let mut parties: Vec<_> = composition.parties.iter().map(|(party, seats)| (party.as_ref(), *seats)).collect();
     parties.sort_by_key(|(party, seats)| (party.is_none(), u64::MAX - seats));

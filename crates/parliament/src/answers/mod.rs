@@ -18,7 +18,7 @@ pub use self::ics::calendar_ics;
 pub use self::law::{LawView, editions_apart, render_edition, render_editions_apart, render_law};
 pub use self::succession::render_succession;
 
-/// A line more.
+/// Appends a line.
 pub fn put(text: &mut String, line: &str) {
     text.push_str(line);
     text.push('\n');

@@ -44,13 +44,14 @@ pub(super) fn election(answer: &mut Answer, facts: &Facts) -> Result<(), CountEr
     Ok(())
 }
 
-/// The last first Sunday of December before a term ends.
+/// Returns the latest first Sunday of December before a term ends.
 fn election_before(end: Date) -> Result<Date, OutOfRange> {
     let day = first_sunday_of_december(end.year())?;
     if day > end { first_sunday_of_december(end.year() - 1) } else { Ok(day) }
 }
 
-/// When the powers of the President in office end: when the next one takes the oath, which may be some days before the years are full.
+/// Returns the end of the President's powers. They end with the next President's oath, which may be a few days before
+/// the full term.
 pub(super) fn end_of_powers(answer: &mut Answer, facts: &Facts) -> Result<Option<Date>, CountError> {
     let Some(end) = end_of_office(answer, facts, Office::President) else { return Ok(None) };
     if facts.day(Fact::PresidentTermEnd).is_some() {
@@ -62,7 +63,7 @@ pub(super) fn end_of_powers(answer: &mut Answer, facts: &Facts) -> Result<Option
     Ok(Some(day))
 }
 
-/// Bars the day of the election of a new Parliament. To coincide is read as to fall on the same day.
+/// Excludes the day of a parliamentary election. "Coincide" is interpreted as falling on the same day.
 fn not_with_parliament(answer: &mut Answer, facts: &Facts) {
     if let Some(parliament) = facts.day(Fact::ParliamentElection) {
         let reason = Step::new(FIRST_SUNDAY_OF_DECEMBER, "coincides-with-parliament").with("day", parliament);

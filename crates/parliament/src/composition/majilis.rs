@@ -15,10 +15,10 @@ const LISTS: Citation = Citation::elections("97-1");
 /// The party of each constituency deputy, by constituency and option. A deputy without an entry has no party.
 pub type Affiliations = BTreeMap<(Id, Id), Id>;
 
-/// The Majilis as the results leave it.
+/// Computes the Majilis after an election.
 ///
-/// `rounds` are the determinations in the constituencies, the first round first; a later round of a constituency takes the
-/// place of an earlier one. `lists` is the determination on the party lists.
+/// `rounds` has the constituencies' determinations, first round first; a later round supersedes an earlier one. `lists`
+/// is the determination for the party lists.
 pub fn majilis(
     edition: &Edition,
     rounds: &[&[Determination]],

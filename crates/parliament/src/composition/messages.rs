@@ -1,4 +1,4 @@
-//! The message keys of a composition's steps and flags, with the values each message speaks of.
+//! The message keys of a composition's steps and flags, with their argument names.
 //!
 //! `part` is a word `part-<name>`, `outcome` a word such as `outcome-runoff`; `constituency` and `region` are texts.
 

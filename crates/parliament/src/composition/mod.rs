@@ -41,7 +41,7 @@ named! {
     }
 }
 
-/// One part of a Chamber. The seats are the filled, the vacant and the open ones together.
+/// One part of a Chamber. Each of its seats is filled, vacant or open.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Part {
     /// Which part.
@@ -58,7 +58,7 @@ pub struct Part {
     pub open: u64,
 }
 
-/// A Chamber put together.
+/// The composition of a Chamber.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Composition {
     /// The seats the law gives the Chamber.
@@ -73,7 +73,7 @@ pub struct Composition {
     pub flags: Vec<Step>,
 }
 
-/// Why a Chamber could not be put together.
+/// An error computing a composition.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.to_message())]
 #[non_exhaustive]
@@ -113,7 +113,7 @@ pub enum CompositionError {
         /// The region.
         region: Id,
     },
-    /// A result is not one of an election of deputies.
+    /// A result is not from an election of deputies.
     NotAnElection {
         /// The constituency.
         constituency: Id,
@@ -137,7 +137,7 @@ impl ToMessage for CompositionError {
 }
 
 impl Composition {
-    /// Seats with a deputy: the total number of deputies in office, from which the majorities of the Chamber are taken.
+    /// Returns the number of deputies in office, which is the base of the Chamber's majorities.
     pub fn filled(&self) -> u64 {
         self.parts.iter().map(|part| part.filled).sum()
     }
@@ -166,7 +166,7 @@ fn step(part: &Part) -> Step {
         .with("open", part.open)
 }
 
-/// The last determination of each constituency: a second round takes the place of the first.
+/// Returns the last determination of each constituency, so that a second round supersedes the first.
 fn last_of_each<'a>(rounds: &[&'a [Determination]]) -> BTreeMap<&'a Id, &'a Determination> {
     rounds
         .iter()
@@ -175,7 +175,7 @@ fn last_of_each<'a>(rounds: &[&'a [Determination]]) -> BTreeMap<&'a Id, &'a Dete
         .collect()
 }
 
-/// The elected of a constituency that fills one seat; `None` while it is open.
+/// Returns the winner of a single-seat constituency, or `None` while the seat is open.
 fn elected(determination: &Determination) -> Result<Option<&Id>, CompositionError> {
     let constituency = || determination.constituency.clone();
     match &determination.outcome {
@@ -197,7 +197,7 @@ fn elected(determination: &Determination) -> Result<Option<&Id>, CompositionErro
     }
 }
 
-/// A seat that the results leave open, and the outcome that leaves it so.
+/// Returns the flag for an open seat, with the outcome that left it open.
 fn open_seat(citation: &Citation, determination: &Determination) -> Step {
     let outcome = match determination.outcome {
         Outcome::Runoff { .. } => "outcome-runoff",

@@ -1,4 +1,4 @@
-//! The message keys of an examination's steps and flags, with the values each message speaks of.
+//! The message keys of an examination's steps and flags, with their argument names.
 //!
 //! `requirement` is a word `requirement-<name>`, `office` a word `office-<name>`.
 

@@ -18,7 +18,7 @@ use toml::value::Datetime;
 /// The bodies that a file can name; the Parliament as one is never counted, only its Chambers.
 pub(crate) const BODIES: &[Body] = &[Body::Senate, Body::Majilis, Body::ConstitutionalCouncil, Body::Maslikhat];
 
-/// A day, or a day and an hour, written as TOML writes them.
+/// A TOML date or date-time.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Moment(pub When);
 
@@ -82,7 +82,7 @@ pub(crate) struct TotalsFormat {
     chairperson: Option<Spanned<String>>,
 }
 
-/// [`Facts`] as TOML writes them: names with underscores, days as days.
+/// The TOML representation of [`Facts`].
 #[derive(Default, Deserialize)]
 #[serde(default, deny_unknown_fields)]
 pub(crate) struct FactsFormat {
@@ -178,7 +178,7 @@ impl From<FactsFormat> for Facts {
     }
 }
 
-/// Refuses a day on which the wording of 1998 was not in force, unless the file asks for that wording by name.
+/// Rejects a day on which the 1998 wording was not in force, unless the file names that wording.
 pub(super) fn check_edition(
     toml: &TomlText,
     edition: Option<&Spanned<String>>,
@@ -198,7 +198,7 @@ pub(super) fn check_edition(
     Err(toml.complain(at.span(), message).help(msg!("hint-force-edition", edition = EDITION)))
 }
 
-/// The counts of a table of totals, for a vote on this day.
+/// Converts a table of totals to counts, for a vote on this day.
 pub(super) fn counts(
     toml: &TomlText,
     totals: &BTreeMap<Spanned<String>, TotalsFormat>,

@@ -119,7 +119,7 @@ const GOVERNMENT: &[ConfidenceState] = &[
     S::QuestionRaised,
     S::DraftDeemedAdopted,
 ];
-/// The states in which there is one that may have to go.
+/// The states in which the Government may have to resign.
 const OUTGOING: &[ConfidenceState] =
     &[S::NoConfidence, S::ResignationSubmitted, S::ResignationOffered, S::ResignationDeclined];
 /// The states in which neither no confidence nor two refusals of consent are a ground for dissolution.

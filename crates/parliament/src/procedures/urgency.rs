@@ -5,7 +5,7 @@ use crate::named::named;
 use crate::term::Term;
 use crate::votes::condition::{Condition, Proposer};
 
-/// The course of an urgent draft (Art. 61(2)).
+/// The procedure for an urgent draft (Art. 61(2)).
 #[derive(Clone, Copy, Debug)]
 pub struct Urgency;
 

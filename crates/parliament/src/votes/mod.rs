@@ -1,4 +1,4 @@
-//! One vote of a body: its roll, what may be voted on and under which conditions, and what the Constitution makes of the votes.
+//! A single vote of a body: its roll, the motions and their conditions, and the decision.
 
 pub mod absences;
 pub mod chamber;

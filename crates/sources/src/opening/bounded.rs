@@ -1,4 +1,4 @@
-//! A bound on what a packed file may give, so that a small file cannot fill the memory or keep the program busy for ever.
+//! Limits the decompressed size of a file, so that a small file cannot exhaust memory or time.
 
 use std::io::{self, Read};
 
@@ -17,7 +17,7 @@ pub(super) struct Bounded<R> {
 }
 
 impl<R> Bounded<R> {
-    /// A stream that may give `most` bytes.
+    /// Creates a reader that yields at most `most` bytes.
     pub(super) fn new(inner: R, most: u64) -> Self {
         Self { inner, most, left: most }
     }
@@ -37,12 +37,12 @@ impl<R: Read> Read for Bounded<R> {
     }
 }
 
-/// The failure of a stream that gives more than it may.
+/// Returns the failure for a stream that exceeds its limit.
 pub(super) fn failure(most: u64) -> Failure {
     Failure::new(ErrorKind::TooLarge, message(most)).help(HELP)
 }
 
-/// The failure of a stream with a row that does not end.
+/// Returns the failure for a stream with an endless row.
 pub(crate) fn outgrown() -> io::Error {
     let message = msg!("row-too-long", limit = super::MOST_TEXT);
     fail(Failure::new(ErrorKind::TooLarge, message).help(msg!("hint-close-quote")))
@@ -52,7 +52,7 @@ fn message(most: u64) -> Message {
     msg!("file-too-large", most)
 }
 
-/// The error about a file that gives more than it may.
+/// Returns the error for a file that exceeds its limit.
 pub(crate) fn too_large(name: &str, most: u64) -> Error {
     Error::new(ErrorKind::TooLarge, name, message(most)).help(HELP)
 }

@@ -194,7 +194,7 @@ mod tests {
     }
 
     #[test]
-    fn stated_encoding_must_fit_the_text() {
+    fn stated_encoding_must_match_text() {
         let check = |name, bytes| Encoding::from_name(name).unwrap().check("a.csv", bytes).ok().map(Encoding::name);
         let utf8 = "учаске,дауыс\n".as_bytes();
         assert_eq!([check("cp1251", utf8), check("utf-16", utf8), check("utf-8", b"\xff\xfea\0")], [None, None, None]);

@@ -41,16 +41,16 @@ use crate::opening::workbook::xlsb::refuse_busy;
 pub(super) enum Format {
     /// Sheets as XML in an archive.
     Xlsx,
-    /// Sheets as bytes in an archive.
+    /// Binary sheets in an archive.
     Xlsb,
-    /// The format before these.
+    /// The legacy binary format.
     Xls,
     /// OpenDocument.
     Ods,
 }
 
 impl Format {
-    /// Its name in the record.
+    /// Returns the name used in records.
     pub(super) fn name(self) -> &'static str {
         match self {
             Self::Xlsx => "xlsx",
@@ -61,10 +61,10 @@ impl Format {
     }
 }
 
-/// The sheets of a workbook, and what reads one by its name.
+/// The sheets of a workbook, and a function that reads one by name.
 type Library<'l> = (Vec<Sheet>, Box<dyn FnMut(&str) -> Result<SheetText, Error> + 'l>);
 
-/// Opens a workbook: the sheet that is asked for, or the first that is not empty.
+/// Opens the requested sheet of a workbook, or the first non-empty one.
 pub(super) fn open(
     name: &str,
     raw: Box<dyn Seekable>,
@@ -91,7 +91,7 @@ fn read_book(
     Ok(Book::new(content, digest, format, wanted, books))
 }
 
-/// The names of the visible sheets of a workbook of this `length`; `None` if it cannot be read.
+/// Returns the names of the visible sheets of a workbook of this `length`, or `None` if it cannot be read.
 pub(super) fn sheet_names(
     mut raw: Box<dyn Seekable>,
     length: u64,
@@ -117,7 +117,7 @@ pub(super) fn sheet_names(
     catch_unwind(AssertUnwindSafe(list)).ok()?.ok()
 }
 
-/// The same, if a file of this length is the workbook that was opened last.
+/// Like [`open`], if a file of this length is the most recently opened workbook.
 pub(super) fn open_again(
     name: &str,
     raw: &mut dyn Read,
@@ -166,7 +166,7 @@ fn opened(name: &str, book: &Book, wanted: &Wanted) -> Result<Opened, Error> {
     Ok(Opened { text: Box::new(Cursor::new(text)), read_as: Some(read_as), stamp: Stamp::of(book.digest.clone()) })
 }
 
-/// The bytes of a workbook, once they are safe for the library.
+/// Returns the bytes of a workbook after validating them for calamine.
 fn checked_content<'b>(name: &str, book: &'b Book, taken: &mut Taken, wanted: &Wanted) -> Result<Cow<'b, [u8]>, Error> {
     let (most, format) = (wanted.max_bytes.unwrap_or(MOST_TEXT), book.format);
     let mut content = Cow::from(&book.content[..]);
@@ -180,7 +180,7 @@ fn checked_content<'b>(name: &str, book: &'b Book, taken: &mut Taken, wanted: &W
     Ok(content)
 }
 
-/// `None` for OpenDocument, whose sheets can only be read in order.
+/// Opens a workbook with calamine. Returns `None` for OpenDocument, whose sheets can only be read in order.
 fn library<'l>(
     name: &'l str,
     format: Format,
@@ -196,7 +196,7 @@ fn library<'l>(
     read(name, content, wanted).map(Some)
 }
 
-/// The name and the text of the sheet that is wanted.
+/// Returns the name and text of the selected sheet.
 fn take_apart(name: &str, book: &Book, taken: &mut Taken, wanted: &Wanted) -> Result<(String, Arc<[u8]>), Error> {
     let content = checked_content(name, book, taken, wanted)?;
     let Some((all, mut read)) = library(name, book.format, &content, wanted)? else {
@@ -218,7 +218,7 @@ fn take_apart(name: &str, book: &Book, taken: &mut Taken, wanted: &Wanted) -> Re
     Ok((sheet, text))
 }
 
-/// The error about a workbook that cannot be read.
+/// Returns the error for an unreadable workbook.
 pub(super) fn broken(name: &str, format: Format, why: &dyn ToMessage) -> Error {
     Error::new(ErrorKind::Broken, name, msg!("workbook-damaged", format = format.name(), why))
         .help(msg!("hint-save-again"))
@@ -248,7 +248,7 @@ fn is_hidden(sheet: &Sheet) -> bool {
     sheet.typ == SheetType::WorkSheet && sheet.visible != SheetVisible::Visible
 }
 
-/// The sheets that may be meant, in their order.
+/// Returns the candidate sheets, in order.
 fn names(name: &str, sheets: &[Sheet], wanted: &Wanted) -> Result<Vec<String>, Error> {
     let tables = || sheets.iter().filter(|sheet| sheet.typ == SheetType::WorkSheet);
     let visible = tables().filter(|sheet| sheet.visible == SheetVisible::Visible).map(|sheet| sheet.name.clone());
@@ -259,7 +259,7 @@ fn names(name: &str, sheets: &[Sheet], wanted: &Wanted) -> Result<Vec<String>, E
     Ok(visible.collect())
 }
 
-/// The sheet that is asked for, among those there are.
+/// Finds the requested sheet.
 pub(super) fn one_of(name: &str, asked: &str, all: &[&str]) -> Result<String, Error> {
     if all.contains(&asked) {
         return Ok(asked.to_owned());
@@ -273,7 +273,7 @@ pub(super) fn one_of(name: &str, asked: &str, all: &[&str]) -> Result<String, Er
     )))
 }
 
-/// The sheet that is wanted, or the first with anything in it but notes.
+/// Selects the requested sheet, or else the first that has more than notes.
 fn choose(
     name: &str,
     all: &[Sheet],
