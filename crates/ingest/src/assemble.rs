@@ -74,7 +74,7 @@ pub(crate) enum SourceGroup {
 
 impl SourceGroup {
     /// Returns the group of the source with this index.
-    pub(crate) fn of(scope: &Scope, source: usize) -> Self {
+    pub(crate) fn new(scope: &Scope, source: usize) -> Self {
         match scope.settings.sources[source].purpose {
             Purpose::Count => Self::Count,
             Purpose::Check => Self::Check(source),
@@ -111,7 +111,7 @@ pub(crate) fn assemble(scope: &Scope, inputs: &Inputs, readings: Vec<SourceRows>
     for mut reading in readings {
         state.assembled.aside.append(&mut reading.aside);
         state.assembled.findings.append(&mut reading.findings);
-        groups.entry(SourceGroup::of(scope, inputs.usages[reading.usage].source)).or_default().push(reading);
+        groups.entry(SourceGroup::new(scope, inputs.usages[reading.usage].source)).or_default().push(reading);
     }
     for (group, readings) in groups {
         state.assemble_group(group, readings)?;

@@ -80,7 +80,7 @@ impl Grouped {
     /// # Errors
     ///
     /// Returns an error if a file cannot be read or changes while it is read, or if the scanner's limits are exceeded.
-    pub(crate) fn of(files: Vec<BallotFile>, options: &Options, digests: Digests) -> Result<Self, Error> {
+    pub(crate) fn from_files(files: Vec<BallotFile>, options: &Options, digests: Digests) -> Result<Self, Error> {
         let digests = if may_have_duplicates(&files) { Digests::Wanted } else { digests };
         let input = |BallotFile { path, opening, head, grouping }: &BallotFile| {
             let (content, unpacked) = if head.read_as.is_none() {

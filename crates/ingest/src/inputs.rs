@@ -166,7 +166,7 @@ impl Inputs {
             let path = self.path(reading.usage);
             let other = *first.entry((source, &files[file].sha256, files[file].length)).or_insert(path);
             if other != path {
-                return Err(Error::held_twice(path, other));
+                return Err(Error::duplicate_file(path, other));
             }
         }
         Ok(())
@@ -214,8 +214,8 @@ impl Inputs {
         cache: &MappingCache,
     ) -> Result<SourceRows, Error> {
         let source = &scope.settings.sources[self.usages[usage].source];
-        let mut sheet =
-            Sheet::open_by(bytes, source.shape(), &source.rules, scope.file)?.with_min_cells(source.ballots.min_cells);
+        let mut sheet = Sheet::open_with_rules(bytes, source.shape(), &source.rules, scope.file)?
+            .with_min_cells(source.ballots.min_cells);
         let mut reading = SourceRows { usage, ..SourceRows::default() };
         match &source.layout {
             Layout::Described(description) => match scope.parts.get(&self.usages[usage].source) {

@@ -111,15 +111,6 @@ impl DraftHints<'_> {
 ///
 /// Returns an error if the profile is invalid, a file cannot be read as the profile describes, or a sum overflows.
 pub fn load_by_profile(
-    profile: (&str, &[u8]),
-    files: &[(PathBuf, String)],
-    options: &Options,
-) -> Result<Loaded, Error> {
-    load_inputs_by_profile(profile, &Store::default().named(files), options)
-}
-
-/// Like [`load_by_profile`], for inputs that may be in memory.
-pub(crate) fn load_inputs_by_profile(
     (name, profile): (&str, &[u8]),
     files: &[(InputPath, String)],
     options: &Options,

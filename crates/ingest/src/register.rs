@@ -106,7 +106,7 @@ pub(crate) struct LoadedRegister {
 /// Parses the register file; any invalid or duplicate station is an error.
 pub(crate) fn read(scope: &Scope, settings: &RegisterSettings, bytes: &Bytes) -> Result<LoadedRegister, Error> {
     let shape = Shape { delimiter: settings.opening.delimiter, header_rows: settings.header_rows };
-    let mut sheet = Sheet::open_by(bytes, shape, &settings.rules, scope.file)?;
+    let mut sheet = Sheet::open_with_rules(bytes, shape, &settings.rules, scope.file)?;
     let columns = resolve_columns(scope, settings, &sheet)?;
     let mapping = columns.mapping(scope, settings, &sheet);
     let lines = sheet.lines();

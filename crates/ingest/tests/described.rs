@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use crate::folder::{error, folder, rows};
 use saylau_ingest::{Loaded, Options, load, load_by_profile};
 use saylau_sources::error::ErrorKind;
+use saylau_sources::input::InputPath;
 use saylau_tally::count::Account;
 use saylau_tally::finding::{Finding, Severity};
 
@@ -186,7 +187,7 @@ fn warns_about_similar_candidate_names() {
 fn profile_counts_every_contest_found() {
     let csv = "place,office,name,votes\n1,Mayor,A,5\n1,Mayor,B,3\n1,Clerk,C,4\n2,Mayor,A,1\n2,Mayor,B,2\n2,Clerk,C,6\n";
     let dir = folder(&[("r.csv", csv)]);
-    let files = [(dir.path().join("r.csv"), "r.csv".to_owned())];
+    let files = [(InputPath::on_disk(&dir.path().join("r.csv")), "r.csv".to_owned())];
     let columns =
         "[[source]]\ncolumns = { station = \"place\", contest = \"office\", choice = \"name\", votes = \"votes\" }\n";
     let loaded = load_by_profile(("p.toml", columns.as_bytes()), &files, &Options::default()).unwrap();
@@ -212,7 +213,7 @@ fn reads_stacked_tables_with_continuations() {
     let source = "tables = \"Precinct\"\nnot_votes = \"Totals\"\ntotal = { Precinct = \"Totals\" }\ncolumns = { contest = \"title\", station = \"Precinct\" }\nfigures = { \"*\" = \"4-\" }\n";
     let count = |table: &str| {
         let folder = folder(&[("t.csv", table)]);
-        let files = [(folder.path().join("t.csv"), "t.csv".to_owned())];
+        let files = [(InputPath::on_disk(&folder.path().join("t.csv")), "t.csv".to_owned())];
         load_by_profile(("p.toml", format!("[[source]]\n{source}").as_bytes()), &files, &Options::default()).unwrap()
     };
     let loaded = count(table);
@@ -365,7 +366,10 @@ loaded });
 fn minimal_profile_sums_column_range() {
     let folder = folder(&[("r.csv", "Name,North,South\nAnn,5,7\nBen,11,2\n")]);
     let profile = b"[[source]]\ncolumns = { choice = \"Name\", votes = \"2-3\" }";
-    let loaded =
-        load_by_profile(("p.toml", profile), &[(folder.path().join("r.csv"), "r.csv".to_owned())], &Options::default());
+    let loaded = load_by_profile(
+        ("p.toml", profile),
+        &[(InputPath::on_disk(&folder.path().join("r.csv")), "r.csv".to_owned())],
+        &Options::default(),
+    );
     assert_eq!(sums(&loaded.unwrap()), expected([("Ann", 12), ("Ben", 13)]));
 }

@@ -7,7 +7,7 @@ use serde::Serialize;
 use toml_edit::{DocumentMut, Item, Table, Value};
 
 pub use saylau_sources::column_name::{ColumnName, FileCell};
-pub use saylau_sources::form::{Holds, Keep, Marker, Position, Question, Weight};
+pub use saylau_sources::form::{Keep, Marker, Position, Question, ValueKind, Weight};
 pub use saylau_sources::opening::Encoding;
 pub use saylau_sources::row_rules::Cells;
 pub use toml::Spanned;

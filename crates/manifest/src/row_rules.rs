@@ -2,7 +2,7 @@
 
 use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
-use saylau_sources::row_rules::{Cells, Fits, Numbers, RowRules, SkipRule};
+use saylau_sources::row_rules::{CellMatcher, Cells, Numbers, RowRules, SkipRule};
 use toml::Spanned;
 
 use super::ElectionFile;
@@ -63,15 +63,17 @@ fn skip_rule(file: &ElectionFile, rule: Spanned<SkipFormat>) -> Result<SkipRule,
     let SkipFormat { column, equals, starts_with, empty } = rule.into_inner();
     let texts = |texts: OneOrMany<String>| texts.0.into_iter().map(|text| text.into_inner().trim().to_owned());
     let fits = match (equals, starts_with, empty) {
-        (Some(equals), None, None) if file.extra().flags.joins_lines => Fits::EqualsInOneLine(texts(equals).collect()),
-        (Some(equals), None, None) => Fits::Equals(texts(equals).collect()),
-        (None, Some(starts), None) => Fits::StartsWith(texts(starts).collect()),
-        (None, None, Some(true)) => Fits::Empty,
+        (Some(equals), None, None) if file.extra().flags.joins_lines => {
+            CellMatcher::EqualsInOneLine(texts(equals).collect())
+        }
+        (Some(equals), None, None) => CellMatcher::Equals(texts(equals).collect()),
+        (None, Some(starts), None) => CellMatcher::StartsWith(texts(starts).collect()),
+        (None, None, Some(true)) => CellMatcher::Empty,
         _ => {
             return Err(file.complain(span, msg!("skip-rule-invalid")).help(msg!("hint-several-skip-rules")));
         }
     };
-    if matches!(&fits, Fits::Equals(texts) | Fits::EqualsInOneLine(texts) | Fits::StartsWith(texts) if texts.iter().any(String::is_empty))
+    if matches!(&fits, CellMatcher::Equals(texts) | CellMatcher::EqualsInOneLine(texts) | CellMatcher::StartsWith(texts) if texts.iter().any(String::is_empty))
     {
         return Err(file.complain(span, msg!("skip-text-empty")).help(msg!("hint-use-empty")));
     }

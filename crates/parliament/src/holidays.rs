@@ -61,7 +61,7 @@ impl Holidays {
         if !(data.first_year..=data.last_year).contains(&day.year()) {
             return Err(HolidaysError::UnknownYear { year: day.year() });
         }
-        Ok(!is_weekend(day) && !data.is_holiday(day) && !data.is_made_free(day))
+        Ok(!is_weekend(day) && !data.is_holiday(day) && !data.is_substitute_day(day))
     }
 }
 
@@ -108,7 +108,7 @@ impl Data {
 
     /// Returns whether a weekday is a substitute for a holiday on the preceding weekend. Each such holiday takes the
     /// next working day that is not already taken.
-    fn is_made_free(&self, day: Date) -> bool {
+    fn is_substitute_day(&self, day: Date) -> bool {
         let before: Vec<Date> = day.series(-1.day()).skip(1).take(LONGEST_BLOCK).collect();
         let mut owed = 0_u32;
         for previous in before.into_iter().rev() {

@@ -196,7 +196,7 @@ pub fn rows() -> impl Iterator<Item = &'static Row> {
 pub fn find(asked: &str) -> Vec<&'static Row> {
     let article = asked.trim().trim_start_matches("Art.").trim_start_matches("ст.");
     if !article.trim_start().starts_with(|first: char| first.is_ascii_digit()) {
-        return speaking_of(asked);
+        return search(asked);
     }
     let wanted: String = article.chars().filter(|c| !c.is_whitespace()).collect();
     let wanted =
@@ -209,7 +209,7 @@ pub fn find(asked: &str) -> Vec<&'static Row> {
 }
 
 /// Returns the rules that contain all of these words, ignoring inflection.
-fn speaking_of(text: &str) -> Vec<&'static Row> {
+fn search(text: &str) -> Vec<&'static Row> {
     let words = |text: &str| -> Vec<Vec<char>> {
         let lower = text.to_lowercase();
         lower

@@ -111,7 +111,7 @@ pub fn succession(cause: Cause, day: Date, term_end: Option<Date>, able: Able) -
     if cause == Cause::Resignation {
         flags.push(Step::new(END_OF_POWERS, "resignation-covered").with("since", RESIGNATION_COVERED));
     }
-    let oath = answer(Matter::SuccessorOath, &Facts::of([(Fact::PowersTaken, day)]))?;
+    let oath = answer(Matter::SuccessorOath, &Facts::from_days([(Fact::PowersTaken, day)]))?;
     let oath_by = oath.allowed.and_then(Range::last_day);
     steps.extend(oath.steps);
     flags.push(Step::new(ORDER, "own-office-given-up").with("successor", word(successor)));

@@ -59,7 +59,7 @@ fn why(findings: &[Finding]) -> &Value {
 
 #[test]
 fn majilis_election_is_lawful_until_two_months_before_term_end() {
-    let facts = Facts::of([(Fact::MajilisTermBegan, date(1999, 12, 1))]);
+    let facts = Facts::from_days([(Fact::MajilisTermBegan, date(1999, 12, 1))]);
     let on = |day| code(ContestKind::MajilisList, day, Occasion::Regular, &facts);
     assert_eq!(on(date(2004, 9, 19)), ("date-lawful".to_owned(), Severity::Note));
     assert_eq!(on(date(2004, 10, 1)), ("date-lawful".to_owned(), Severity::Note));
@@ -68,13 +68,13 @@ fn majilis_election_is_lawful_until_two_months_before_term_end() {
 
 #[test]
 fn each_office_has_own_date_rule() {
-    let president = Facts::of([(Fact::PresidentTookOffice, date(1999, 1, 20))]).never(Fact::ParliamentElection);
+    let president = Facts::from_days([(Fact::PresidentTookOffice, date(1999, 1, 20))]).never(Fact::ParliamentElection);
     let on = |day| code(ContestKind::President, day, Occasion::Regular, &president).0;
     assert_eq!(on(date(2005, 12, 4)), "date-lawful");
     assert_eq!(on(date(2005, 12, 11)), "date-not-lawful");
-    let senate = Facts::of([(Fact::SenateTermEnd, date(2004, 12, 1))]).never(Fact::ParliamentElection);
+    let senate = Facts::from_days([(Fact::SenateTermEnd, date(2004, 12, 1))]).never(Fact::ParliamentElection);
     assert_eq!(code(ContestKind::Senate, date(2004, 10, 1), Occasion::Regular, &senate).0, "date-lawful");
-    let ended = Facts::of([(Fact::PowersTerminated, date(2016, 1, 20))]);
+    let ended = Facts::from_days([(Fact::PowersTerminated, date(2016, 1, 20))]);
     let extraordinary = |day| code(ContestKind::MajilisConstituency, day, Occasion::Extraordinary, &ended).0;
     assert_eq!(extraordinary(date(2016, 3, 20)), "date-lawful");
     assert_eq!(extraordinary(date(2016, 3, 21)), "date-not-lawful");
@@ -88,11 +88,11 @@ fn undetermined_finding_names_reason_and_missing_facts() {
     assert_eq!(missing[0].code, "date-not-established");
     assert_eq!(why(&missing), &word("date-missing"));
     assert_eq!(missing[0].values["missing"], Value::Text(": majilis-term-began".to_owned()));
-    let february = Facts::of([(Fact::MajilisTermEnd, date(2005, 2, 28))]);
+    let february = Facts::from_days([(Fact::MajilisTermEnd, date(2005, 2, 28))]);
     assert_eq!(why(&of(date(2004, 12, 30), &february)), &word("date-disputed"));
-    let later = Facts::of([(Fact::MajilisTermEnd, date(2009, 11, 3))]);
+    let later = Facts::from_days([(Fact::MajilisTermEnd, date(2009, 11, 3))]);
     assert_eq!(why(&of(date(2009, 9, 3), &later)), &word("date-wording"));
-    let before = Facts::of([(Fact::MajilisTermEnd, date(1998, 1, 1))]);
+    let before = Facts::from_days([(Fact::MajilisTermEnd, date(1998, 1, 1))]);
     assert_eq!(why(&of(date(1997, 9, 1), &before)), &word("date-not-applicable"));
 }
 

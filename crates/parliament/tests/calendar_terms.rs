@@ -62,7 +62,7 @@ const WITHIN: &[(Matter, Fact, Date, Date)] = &[
 #[test]
 fn term_bounds_are_inclusive() {
     for (matter, fact, event, last) in WITHIN {
-        let answer = ask(*matter, &Facts::of([(*fact, *event)]).never(Fact::CommissionDeadline));
+        let answer = ask(*matter, &Facts::from_days([(*fact, *event)]).never(Fact::CommissionDeadline));
         let case = format!("{matter} from {event}");
         assert_eq!(answer.allowed.unwrap().last_day(), Some(*last), "{case}");
         assert_eq!(answer.check_day(*event), Verdict::Lawful, "{case}");
@@ -75,10 +75,10 @@ fn term_bounds_are_inclusive() {
 
 #[test]
 fn majilis_repeat_voting_is_within_one_month_since_2023() {
-    let answer = ask(Matter::MajilisRepeatVoting, &Facts::of([(Fact::VotingDay, date(2023, 3, 19))]));
+    let answer = ask(Matter::MajilisRepeatVoting, &Facts::from_days([(Fact::VotingDay, date(2023, 3, 19))]));
     assert_eq!(answer.check_day(date(2023, 4, 19)), Verdict::Lawful);
     assert_eq!(answer.check_day(date(2023, 4, 20)), Verdict::NotLawful);
-    let earlier = ask(Matter::MajilisRepeatVoting, &Facts::of([(Fact::VotingDay, date(2022, 12, 31))]));
+    let earlier = ask(Matter::MajilisRepeatVoting, &Facts::from_days([(Fact::VotingDay, date(2022, 12, 31))]));
     assert_eq!(earlier.check_day(date(2023, 1, 15)), Verdict::CannotBeEstablished);
 }
 
@@ -89,11 +89,11 @@ fn late_repeat_election_depends_on_commission_deadline() {
         let check =
             |facts: &Facts, month, day| ask(Matter::MajilisRepeatElection, facts).check_day(date(year, month, day));
         let voting = (Fact::VotingDay, date(year, 9, 19));
-        let unknown = Facts::of([voting]);
+        let unknown = Facts::from_days([voting]);
         assert_eq!(check(&unknown, 9, 18), Verdict::NotLawful);
         assert_eq!(check(&unknown, 11, 19), Verdict::Lawful);
         assert_eq!(check(&unknown, 11, 20), Verdict::CannotBeEstablished);
-        let set = Facts::of([voting, (Fact::CommissionDeadline, date(year, 12, 26))]);
+        let set = Facts::from_days([voting, (Fact::CommissionDeadline, date(year, 12, 26))]);
         assert_eq!(check(&set, 12, 26), Verdict::Lawful);
         assert_eq!(check(&set, 12, 27), Verdict::NotLawful);
         assert_eq!(check(&unknown.never(Fact::CommissionDeadline), 11, 20), Verdict::NotLawful);
@@ -109,7 +109,7 @@ fn term_uses_unit_of_provision() {
         (Matter::Delegation, Fact::DelegationBegan, "within-years", 1),
     ];
     for (matter, fact, key, number) in said {
-        let step = ask(matter, &Facts::of([(fact, date(2004, 3, 15))])).steps.remove(0);
+        let step = ask(matter, &Facts::from_days([(fact, date(2004, 3, 15))])).steps.remove(0);
         assert_eq!((step.key.as_str(), &step.values["number"]), (key, &Value::Number(number)));
         assert_eq!(step.values["event"], Value::Word(format!("fact-{}", fact.name())));
     }
@@ -165,7 +165,7 @@ fn every_term_is_tested() {
 #[test]
 fn extraordinary_elections_of_2016_and_2023_were_on_last_day() {
     for (ended, held) in [(date(2016, 1, 20), date(2016, 3, 20)), (date(2023, 1, 19), date(2023, 3, 19))] {
-        let answer = ask(Matter::ExtraordinaryElection, &Facts::of([(Fact::PowersTerminated, ended)]));
+        let answer = ask(Matter::ExtraordinaryElection, &Facts::from_days([(Fact::PowersTerminated, ended)]));
         assert_eq!(answer.check_day(held), Verdict::Lawful);
         assert_eq!(answer.check_day(held.tomorrow().unwrap()), Verdict::NotLawful);
     }
@@ -175,7 +175,7 @@ fn extraordinary_elections_of_2016_and_2023_were_on_last_day() {
 fn signing_deadline_skips_nauryz() {
     // Monday 15 March 2004 is not counted. Working days: 16-19 March (4), 23-26 March (8; Monday 22 March is Nauryz),
     // 29 March-2 April (13), 5 and 6 April (15).
-    let answer = ask(Matter::PresidentSigning, &Facts::of([(Fact::LawWithPresident, date(2004, 3, 15))]));
+    let answer = ask(Matter::PresidentSigning, &Facts::from_days([(Fact::LawWithPresident, date(2004, 3, 15))]));
     assert_eq!(answer.allowed.unwrap().last_day(), Some(date(2004, 4, 6)));
     assert_eq!(answer.check_day(date(2004, 3, 15)), Verdict::Lawful);
     assert_eq!(answer.check_day(date(2004, 4, 6)), Verdict::Lawful);
@@ -187,7 +187,7 @@ fn signing_deadline_skips_nauryz() {
 
 #[test]
 fn custom_day_off_moves_signing_deadline() {
-    let mut facts = Facts::of([(Fact::LawWithPresident, date(2004, 3, 15))]);
+    let mut facts = Facts::from_days([(Fact::LawWithPresident, date(2004, 3, 15))]);
     facts.holidays.corrections.insert(date(2004, 4, 5), false);
     assert_eq!(ask(Matter::PresidentSigning, &facts).allowed.unwrap().last_day(), Some(date(2004, 4, 7)));
 }
@@ -200,7 +200,7 @@ fn unknown_holiday_year_is_error() {
 
 #[test]
 fn second_discharge_appeal_waits_six_months() {
-    let answer = ask(Matter::SecondDismissalAppeal, &Facts::of([(Fact::DismissalAppealed, date(2003, 8, 31))]));
+    let answer = ask(Matter::SecondDismissalAppeal, &Facts::from_days([(Fact::DismissalAppealed, date(2003, 8, 31))]));
     // Six months from 31 August expire with 29 February.
     assert_eq!(answer.check_day(date(2004, 2, 29)), Verdict::NotLawful);
     assert_eq!(answer.check_day(date(2004, 3, 1)), Verdict::Lawful);
@@ -213,22 +213,22 @@ fn second_discharge_appeal_waits_six_months() {
 #[test]
 fn wording_of_1998_is_limited_to_its_period() {
     for event in [date(1998, 10, 6), date(2026, 7, 1)] {
-        let answer = ask(Matter::FirstSession, &Facts::of([(Fact::ResultsPublished, event)]));
+        let answer = ask(Matter::FirstSession, &Facts::from_days([(Fact::ResultsPublished, event)]));
         assert_eq!(answer.check_day(event), Verdict::NotApplicable, "{event}");
     }
     for event in [date(1998, 10, 7), date(2026, 5, 1)] {
-        let answer = ask(Matter::FirstSession, &Facts::of([(Fact::ResultsPublished, event)]));
+        let answer = ask(Matter::FirstSession, &Facts::from_days([(Fact::ResultsPublished, event)]));
         assert_eq!(answer.check_day(event), Verdict::Lawful, "{event}");
     }
 }
 
 #[test]
 fn unimplemented_wording_gives_dates_but_no_verdict() {
-    let answer = ask(Matter::PresidentSigning, &Facts::of([(Fact::LawWithPresident, date(2007, 5, 21))]));
+    let answer = ask(Matter::PresidentSigning, &Facts::from_days([(Fact::LawWithPresident, date(2007, 5, 21))]));
     assert!(answer.allowed.is_some());
     assert_eq!(answer.flags[0].key, "wording-not-held");
     assert_eq!(answer.check_day(date(2007, 5, 22)), Verdict::CannotBeEstablished);
-    let before = ask(Matter::PresidentSigning, &Facts::of([(Fact::LawWithPresident, date(2007, 5, 20))]));
+    let before = ask(Matter::PresidentSigning, &Facts::from_days([(Fact::LawWithPresident, date(2007, 5, 20))]));
     assert_eq!(before.check_day(date(2007, 5, 22)), Verdict::Lawful);
 }
 
@@ -278,7 +278,7 @@ fn counting_back_over_month_end_is_disputed() {
 fn term_beyond_year_9999_is_error() {
     let start = date(9999, 12, 31).at(0, 0, 0, 0);
     assert!(end_of_term(start, Length::Months(1), &Holidays::default()).is_err());
-    assert!(answer(Matter::FirstSession, &Facts::of([(Fact::ResultsPublished, date(9999, 12, 31))])).is_err());
+    assert!(answer(Matter::FirstSession, &Facts::from_days([(Fact::ResultsPublished, date(9999, 12, 31))])).is_err());
 }
 
 /// The calendar and the vote's conditions must agree on every day around the limit.
@@ -287,13 +287,13 @@ fn calendar_agrees_with_vote_conditions() {
     let days = |middle: Date| (-3..=3).map(move |number| middle.saturating_add(number.days()));
     for event in (0..800).map(|number| date(2003, 1, 1).saturating_add(number.days())) {
         let half_a_year = event.saturating_add(6.months());
-        let appeal = ask(Matter::SecondDismissalAppeal, &Facts::of([(Fact::DismissalAppealed, event)]));
+        let appeal = ask(Matter::SecondDismissalAppeal, &Facts::from_days([(Fact::DismissalAppealed, event)]));
         for day in days(half_a_year) {
             let stated = condition::Facts { first_appeal: Some(event), ..condition::Facts::default() };
             let met = Condition::SixMonthsFromFirstAppeal.check(&stated, When::from(day), &[]).answer == Answer::Met;
             assert_eq!(appeal.check_day(day) == Verdict::Lawful, met, "appeal of {event} again on {day}");
         }
-        let delegation = ask(Matter::Delegation, &Facts::of([(Fact::DelegationBegan, event)]));
+        let delegation = ask(Matter::Delegation, &Facts::from_days([(Fact::DelegationBegan, event)]));
         for day in days(event.saturating_add(1.year())) {
             let stated = condition::Facts {
                 delegated_from: Some(event),
@@ -303,19 +303,19 @@ fn calendar_agrees_with_vote_conditions() {
             let met = Condition::DelegatedForAYear.check(&stated, When::from(event), &[]).answer == Answer::Met;
             assert_eq!(delegation.check_day(day) == Verdict::Lawful, met, "delegated from {event} until {day}");
         }
-        let returned = ask(Matter::ReturnedLawVote, &Facts::of([(Fact::ObjectionsPresented, event)]));
+        let returned = ask(Matter::ReturnedLawVote, &Facts::from_days([(Fact::ObjectionsPresented, event)]));
         for day in days(event.saturating_add(1.month())) {
             let stated = condition::Facts { objections_presented: Some(event), ..condition::Facts::default() };
             let met = Condition::MonthFromObjections.check(&stated, When::from(day), &[]).answer == Answer::Met;
             assert_eq!(returned.check_day(day) == Verdict::Lawful, met, "objections of {event} voted on {day}");
         }
-        let treason = ask(Matter::TreasonDecision, &Facts::of([(Fact::Accusation, event)]));
+        let treason = ask(Matter::TreasonDecision, &Facts::from_days([(Fact::Accusation, event)]));
         for day in days(event.saturating_add(2.months())) {
             let stated = condition::Facts { accused: Some(event), ..condition::Facts::default() };
             let met = Condition::TwoMonthsFromAccusation.check(&stated, When::from(day), &[]).answer == Answer::Met;
             assert_eq!(treason.check_day(day) == Verdict::Lawful, met, "accused on {event}, decided on {day}");
         }
-        let quiet = Facts::of([(Fact::PresidentTermEnd, date(2014, 1, 1)), (Fact::PreviousDissolution, event)])
+        let quiet = Facts::from_days([(Fact::PresidentTermEnd, date(2014, 1, 1)), (Fact::PreviousDissolution, event)])
             .never(Fact::EmergencyBegan)
             .never(Fact::EmergencyEnded);
         let dissolution = ask(Matter::Dissolution, &quiet);

@@ -11,7 +11,7 @@ use saylau_parliament::procedures::impeachment::{
     Impeachment, ImpeachmentEvent, ImpeachmentState, Release, ReleaseEvent, ReleaseState,
 };
 use saylau_parliament::procedures::minister::{MinisterDischarge, MinisterEvent, MinisterState};
-use saylau_parliament::procedures::procedure::{self, Course, Entry, Evidence, Named, Procedure, Vote};
+use saylau_parliament::procedures::procedure::{self, CaseRunner, Entry, Evidence, Named, Procedure, Vote};
 use saylau_parliament::procedures::urgency::{Urgency, UrgencyEvent, UrgencyState};
 use saylau_parliament::procedures::{self, Case, CaseError, Occurrence, PROCEDURES};
 use saylau_parliament::term::When;
@@ -52,8 +52,8 @@ fn nothing() -> Evidence {
 }
 
 /// Runs a case, asserting that no event is refused.
-fn walk<P: Procedure>(events: &[(P::Event, Date, Evidence)]) -> Course<P> {
-    let mut course = Course::<P>::new();
+fn walk<P: Procedure>(events: &[(P::Event, Date, Evidence)]) -> CaseRunner<P> {
+    let mut course = CaseRunner::<P>::new();
     for (event, day, evidence) in events {
         let entry = course.happen(*event, When::from(*day), evidence, &weekdays);
         assert!(!entry.refused && !entry.open, "{event:?}: {:?}", entry.steps);
@@ -63,7 +63,7 @@ fn walk<P: Procedure>(events: &[(P::Event, Date, Evidence)]) -> Course<P> {
 
 /// Applies one more event, and returns the article and key of its last step.
 fn then<P: Procedure>(
-    course: &mut Course<P>,
+    course: &mut CaseRunner<P>,
     event: P::Event,
     day: Date,
     evidence: &Evidence,
@@ -78,7 +78,7 @@ fn refused(key: &str, article: &str) -> (bool, String, String) {
 }
 
 /// Returns the article of the missed deadline, if the last event was accepted late.
-fn late<P: Procedure>(course: &Course<P>) -> Option<String> {
+fn late<P: Procedure>(course: &CaseRunner<P>) -> Option<String> {
     let entry = course.entries().last().filter(|entry| !entry.refused && !entry.open)?;
     let step = entry.steps.iter().find(|step| step.key == "happened-late")?;
     Some(step.citation.article.to_string())
@@ -205,7 +205,7 @@ fn twice_rejected_bill_cannot_be_resubmitted() {
     assert_eq!(entry.steps.last().unwrap().key, "effect-not-again-this-session");
     let facts =
         Facts { proposed_by: Some(Proposer::Deputies), rejected_twice_this_session: Some(true), ..Facts::default() };
-    let mut again = Course::<Bill>::new();
+    let mut again = CaseRunner::<Bill>::new();
     assert_eq!(
         then(&mut again, BillEvent::Submission, date(2005, 4, 1), &with(&[], facts)),
         refused("condition-unless", "61(4)")
@@ -267,7 +267,7 @@ fn council_appeal_suspends_signing_term() {
 
 #[test]
 fn terms_do_not_expire_during_recess() {
-    let standing = |state, day| Course::<Bill>::standing(state, When::from(day));
+    let standing = |state, day| CaseRunner::<Bill>::standing(state, When::from(day));
     // Fifteen working days from 20 June end on 11 July; the next session begins on 1 September.
     let mut returned = standing(BillState::WithPresident, date(2005, 6, 20));
     then(&mut returned, BillEvent::Objection, date(2005, 9, 1), &nothing());
@@ -285,7 +285,7 @@ fn terms_do_not_expire_during_recess() {
 
 #[test]
 fn late_signature_still_makes_law() {
-    let mut course = Course::<Bill>::standing(BillState::Confirmed, When::from(date(2005, 3, 20)));
+    let mut course = CaseRunner::<Bill>::standing(BillState::Confirmed, When::from(date(2005, 3, 20)));
     then(&mut course, BillEvent::Signature, date(2005, 3, 28), &nothing());
     assert_eq!((course.state(), late(&course)), (BillState::Law, Some("53(3)".to_owned())));
 }
@@ -387,7 +387,7 @@ fn amendment_can_be_appealed_before_signature() {
 
 #[test]
 fn acting_president_cannot_start_amendment() {
-    let mut course = Course::<Amendment>::new();
+    let mut course = CaseRunner::<Amendment>::new();
     assert_eq!(
         then(&mut course, AmendmentEvent::PresidentsInitiative, date(2005, 1, 10), &by(Proposer::ActingPresident)),
         refused("condition-not-acting-president", "48(1)")
@@ -423,8 +423,8 @@ fn four_fifths_override_refused_referendum() {
     assert_eq!(held(400, 401), AmendmentState::ReferendumCalled, "figures that contradict each other decide nothing");
 }
 
-fn in_office() -> Course<Confidence> {
-    Course::standing(ConfidenceState::InOffice, When::from(date(2005, 1, 10)))
+fn in_office() -> CaseRunner<Confidence> {
+    CaseRunner::standing(ConfidenceState::InOffice, When::from(date(2005, 1, 10)))
 }
 
 #[test]
@@ -471,7 +471,7 @@ fn draft_is_deemed_adopted_if_no_confidence_fails() {
 fn next_event_shows_motion_and_waiting_period() {
     // Art. 61(7): not earlier than 48 hours from the question. With the days alone it is certain on the third day after it.
     for (raised, too_early) in [("2005-02-02T15:00", "2005-02-04T15:00"), ("2005-02-02", "2005-02-04")] {
-        let course = Course::<Confidence>::standing(ConfidenceState::QuestionRaised, raised.parse().unwrap());
+        let course = CaseRunner::<Confidence>::standing(ConfidenceState::QuestionRaised, raised.parse().unwrap());
         let next = course.next(&weekdays);
         let vote = next.iter().find(|next| next.event == "question-vote").unwrap();
         assert_eq!((vote.motion, vote.after), (Some(Motion::ConfidenceOnDraft), too_early.parse().ok()));
@@ -480,7 +480,7 @@ fn next_event_shows_motion_and_waiting_period() {
 
 #[test]
 fn confidence_question_is_limited_to_twice_yearly() {
-    let mut course = Course::<Confidence>::standing(ConfidenceState::DraftNotAdopted, When::from(date(2005, 2, 1)));
+    let mut course = CaseRunner::<Confidence>::standing(ConfidenceState::DraftNotAdopted, When::from(date(2005, 2, 1)));
     let facts = Facts { proposed_by: Some(Proposer::PrimeMinister), used_this_year: Some(2), ..Facts::default() };
     assert_eq!(
         then(&mut course, ConfidenceEvent::Question, date(2005, 2, 2), &with(&[], facts)),
@@ -535,7 +535,7 @@ fn only_deputies_or_government_introduce_drafts() {
         (Proposer::Government, BillState::InMajilis),
         (Proposer::President, BillState::Prepared),
     ] {
-        let mut course = Course::<Bill>::new();
+        let mut course = CaseRunner::<Bill>::new();
         then(&mut course, BillEvent::Submission, date(2005, 1, 10), &by(proposer));
         assert_eq!(course.state(), state, "{proposer}");
     }
@@ -599,7 +599,7 @@ fn stated_political_crisis_allows_dissolution() {
             last_dissolution: Some(LastDissolution::Never(Never::Never)),
             ..Facts::default()
         };
-        let mut course = Course::<Confidence>::standing(ConfidenceState::InOffice, When::from(date(2004, 1, 10)));
+        let mut course = CaseRunner::<Confidence>::standing(ConfidenceState::InOffice, When::from(date(2004, 1, 10)));
         let entry =
             course.happen(ConfidenceEvent::Dissolution, When::from(date(2005, 2, 1)), &with(&[], facts), &weekdays);
         (course.state(), entry.refused, entry.open)
@@ -612,7 +612,7 @@ fn stated_political_crisis_allows_dissolution() {
 #[test]
 fn government_ends_by_resignation_dismissal_or_new_president() {
     let after = |events: &[(ConfidenceEvent, Date)]| {
-        let mut course = Course::<Confidence>::standing(ConfidenceState::InOffice, When::from(date(2005, 1, 10)));
+        let mut course = CaseRunner::<Confidence>::standing(ConfidenceState::InOffice, When::from(date(2005, 1, 10)));
         for (event, day) in events {
             then(&mut course, *event, *day, &nothing());
         }
@@ -668,7 +668,7 @@ fn expired_accusation_unseats_initiators() {
 #[test]
 fn accusation_one_vote_short_is_rejected() {
     let facts = Facts { initiators: Some(26), ..Facts::default() };
-    let mut course = Course::<Impeachment>::new();
+    let mut course = CaseRunner::<Impeachment>::new();
     then(&mut course, ImpeachmentEvent::AccusationVote, date(2005, 3, 1), &with(&[majilis(38)], facts));
     assert_eq!(course.state(), ImpeachmentState::Rejected);
 }

@@ -19,12 +19,12 @@ fn moments_compare_by_time_if_both_known() {
 #[test]
 fn day_range_ends_at_last_minute() {
     let (day, next) = (date(2004, 9, 19), date(2004, 9, 20));
-    assert!(Range::ALWAYS.is_of_whole_days() && Range::day(day).is_of_whole_days());
-    assert!(Range::days(Some(day), Some(next)).is_of_whole_days());
+    assert!(Range::ALWAYS.spans_whole_days() && Range::day(day).spans_whole_days());
+    assert!(Range::days(Some(day), Some(next)).spans_whole_days());
     let noon = Some(day.at(12, 0, 0, 0));
-    assert!(!Range { first: noon, ..Range::day(day) }.is_of_whole_days());
-    assert!(!Range { last: noon, ..Range::day(day) }.is_of_whole_days());
-    assert!(!Range::moment(day.at(12, 0, 0, 0)).is_of_whole_days());
+    assert!(!Range { first: noon, ..Range::day(day) }.spans_whole_days());
+    assert!(!Range { last: noon, ..Range::day(day) }.spans_whole_days());
+    assert!(!Range::moment(day.at(12, 0, 0, 0)).spans_whole_days());
 }
 
 #[test]

@@ -14,12 +14,12 @@ pub fn decode(text: &str) -> Option<Vec<u8>> {
 }
 
 /// Encodes `bytes` with the URL-safe alphabet and no padding.
-pub fn encode_for_addresses(bytes: &[u8]) -> String {
+pub fn encode_url_safe(bytes: &[u8]) -> String {
     URL_SAFE_NO_PAD.encode(bytes)
 }
 
-/// Decodes the output of [`encode_for_addresses`]. Returns `None` for any other text.
-pub fn decode_for_addresses(text: &str) -> Option<Vec<u8>> {
+/// Decodes the output of [`encode_url_safe`]. Returns `None` for any other text.
+pub fn decode_url_safe(text: &str) -> Option<Vec<u8>> {
     URL_SAFE_NO_PAD.decode(text).ok()
 }
 
@@ -34,7 +34,7 @@ mod tests {
         for (bytes, text) in vectors {
             assert_eq!(encode(bytes.as_bytes()), text);
             assert_eq!(decode(text), Some(bytes.as_bytes().to_vec()));
-            assert_eq!(decode_for_addresses(text.trim_end_matches('=')), Some(bytes.as_bytes().to_vec()));
+            assert_eq!(decode_url_safe(text.trim_end_matches('=')), Some(bytes.as_bytes().to_vec()));
         }
     }
 
@@ -43,13 +43,13 @@ mod tests {
         let all_bytes: Vec<u8> = (0..=255).rev().collect();
         for length in 0..all_bytes.len() {
             let bytes = &all_bytes[..length];
-            assert_eq!(decode_for_addresses(&encode_for_addresses(bytes)).as_deref(), Some(bytes));
+            assert_eq!(decode_url_safe(&encode_url_safe(bytes)).as_deref(), Some(bytes));
             assert_eq!(decode(&encode(bytes)).as_deref(), Some(bytes));
         }
-        assert_eq!(encode_for_addresses(&[0xfb, 0xff]), "-_8");
+        assert_eq!(encode_url_safe(&[0xfb, 0xff]), "-_8");
         // Wrong padding, wrong alphabet, impossible length and non-zero trailing bits.
         for text in ["Zg==", "+/8", "Z", "Zh", "Zm9", "Zg "] {
-            assert_eq!(decode_for_addresses(text), None, "{text}");
+            assert_eq!(decode_url_safe(text), None, "{text}");
         }
         for text in ["Zg", "Zg=", "-_8=", "Z===", "Zh==", "Zm9=", "Zg==\n"] {
             assert_eq!(decode(text), None, "{text}");

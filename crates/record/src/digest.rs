@@ -18,7 +18,7 @@ pub fn sha256_base64(bytes: &[u8]) -> String {
 }
 
 /// Parses a digest of exactly 64 lower-case hexadecimal digits.
-pub(crate) fn from_hexadecimal(text: &str) -> Option<[u8; 32]> {
+pub(crate) fn from_hex(text: &str) -> Option<[u8; 32]> {
     base16ct::lower::decode(text, &mut [0; 32]).ok()?.try_into().ok()
 }
 
@@ -55,9 +55,9 @@ mod tests {
     #[test]
     fn parses_only_whole_lower_case_digests() {
         let text = "ab".repeat(32);
-        assert_eq!(from_hexadecimal(&text), Some([0xab; 32]));
+        assert_eq!(from_hex(&text), Some([0xab; 32]));
         for invalid in [text.to_uppercase(), "ab".repeat(31), "ab".repeat(33), format!("{text}a"), "ag".repeat(32)] {
-            assert_eq!(from_hexadecimal(&invalid), None, "{invalid}");
+            assert_eq!(from_hex(&invalid), None, "{invalid}");
         }
     }
 

@@ -471,7 +471,7 @@ fn sibling_node(neighbour: &Neighbour, at: At) -> Result<Node, Refusal> {
 }
 
 fn parse_hash(text: &str, at: At) -> Result<Hash, Refusal> {
-    digest::from_hexadecimal(text).ok_or_else(|| Refusal::Hash(at, text.to_owned()))
+    digest::from_hex(text).ok_or_else(|| Refusal::Hash(at, text.to_owned()))
 }
 
 fn sum_refusal(error: SumError, at: At) -> Refusal {

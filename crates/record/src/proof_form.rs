@@ -167,12 +167,12 @@ fn pack_sibling(neighbour: &Neighbour, side: u8, accounts: &[Account]) -> String
         }
         write_leb128(figure(account).sum, &mut bytes);
     }
-    base64::encode_for_addresses(&bytes)
+    base64::encode_url_safe(&bytes)
 }
 
 fn unpack_sibling(text: &str, votes: usize, accounts: &[Account], at: At) -> Result<Step, Refusal> {
     let malformed = || Refusal::Neighbour(at);
-    let bytes = base64::decode_for_addresses(text).ok_or_else(malformed)?;
+    let bytes = base64::decode_url_safe(text).ok_or_else(malformed)?;
     let (flags, rest) = bytes.split_first().ok_or_else(malformed)?;
     let (hash, mut rest) = rest.split_first_chunk().ok_or_else(malformed)?;
     if flags & !(RIGHT | PARTIAL) != 0 {
@@ -302,7 +302,7 @@ mod tests {
         let mut bytes = vec![3_u8];
         bytes.extend([7; 32]);
         bytes.extend([2, 1, 0x80, 1, 0, 0, 2, 0xac, 2, 1, 0]);
-        assert_eq!(base64::decode_for_addresses(&text).unwrap(), bytes);
+        assert_eq!(base64::decode_url_safe(&text).unwrap(), bytes);
         assert_eq!(unpack_sibling(&text, 2, &accounts, At::Step(1)), Ok(Step::Right(neighbour)));
         for (votes, accounts) in [(1, &accounts[..]), (3, &accounts), (2, &accounts[1..])] {
             assert_eq!(unpack_sibling(&text, votes, accounts, At::Step(1)), Err(Refusal::Neighbour(At::Step(1))));

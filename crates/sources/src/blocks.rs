@@ -3,7 +3,7 @@
 use std::io::{self, Read};
 
 use crate::cells::row_endings;
-use crate::opening::{MOST_TEXT, outgrown};
+use crate::opening::{MOST_TEXT, row_too_long};
 use crate::sheet::BYTE_ORDER_MARK;
 
 /// A reader of blocks of whole rows.
@@ -41,7 +41,7 @@ impl<R: Read> Blocks<R> {
                 return Ok(());
             }
             if block.len() as u64 >= MOST_TEXT {
-                return Err(outgrown());
+                return Err(row_too_long());
             }
         }
     }

@@ -51,7 +51,8 @@ enum FilePart {
 }
 
 /// Extensions that indicate the format and are not part of the name.
-const ENDINGS: [&str; 11] = [".csv", ".tsv", ".txt", ".gz", ".zst", ".zip", ".xlsx", ".xlsm", ".xlsb", ".xls", ".ods"];
+const EXTENSIONS: [&str; 11] =
+    [".csv", ".tsv", ".txt", ".gz", ".zst", ".zip", ".xlsx", ".xlsm", ".xlsb", ".xls", ".ods"];
 
 impl FileCell {
     /// The file name without extensions.
@@ -73,14 +74,14 @@ impl FileCell {
 
     /// Returns the value for a file, or the reason that there is none.
     pub fn of(&self, path: &str) -> Result<String, Message> {
-        self.of_sheet(path, None)
+        self.value_in_sheet(path, None)
     }
 
     /// Returns the value for a file, where `sheet` is the sheet being read if it is a workbook.
-    pub(crate) fn of_sheet(&self, path: &str, sheet: Option<&str>) -> Result<String, Message> {
+    pub(crate) fn value_in_sheet(&self, path: &str, sheet: Option<&str>) -> Result<String, Message> {
         let (folders, name) = path.rsplit_once('/').unwrap_or(("", path));
         let part = match self.file {
-            FilePart::Name => without_endings(name),
+            FilePart::Name => strip_extensions(name),
             FilePart::Folder => folders.rsplit('/').next().unwrap_or_default(),
             FilePart::Sheet => match sheet.map(str::trim).filter(|sheet| !sheet.is_empty()) {
                 Some(sheet) => sheet,
@@ -102,10 +103,10 @@ impl FileCell {
     }
 }
 
-fn without_endings(name: &str) -> &str {
+fn strip_extensions(name: &str) -> &str {
     let lower = name.to_ascii_lowercase();
-    let ending = ENDINGS.iter().find(|ending| lower.ends_with(**ending) && name.len() > ending.len());
-    ending.map_or(name, |ending| without_endings(&name[..name.len() - ending.len()]))
+    let ending = EXTENSIONS.iter().find(|ending| lower.ends_with(**ending) && name.len() > ending.len());
+    ending.map_or(name, |ending| strip_extensions(&name[..name.len() - ending.len()]))
 }
 
 impl ToMessage for ColumnName {

@@ -13,9 +13,9 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use crate::input::Seekable;
 
 /// Smaller files are quick to copy afterwards.
-const SHORTEST: u64 = 2 << 20;
+const MIN_BYTES: u64 = 2 << 20;
 /// Each copy holds a file descriptor, and a process may be limited to a few hundred.
-const MOST_COPIES: usize = 64;
+const MAX_COPIES: usize = 64;
 /// Writeback is started after this many new bytes.
 const WRITEBACK_BYTES: u64 = 8 << 20;
 
@@ -39,7 +39,7 @@ impl EarlyCopies {
     pub(crate) fn begin(&self, original: &Path, length: u64) -> Option<Arc<EarlyCopy>> {
         let mut all = self.all();
         let is_made = all.get(original).is_some_and(|copy| Arc::strong_count(copy) > 1 || copy.is_whole());
-        if length < SHORTEST || all.len() >= MOST_COPIES || is_made {
+        if length < MIN_BYTES || all.len() >= MAX_COPIES || is_made {
             return None;
         }
         let file = system::create(&self.folder, original).ok()?;

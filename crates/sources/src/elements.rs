@@ -17,7 +17,7 @@ use crate::reshaped::Reshaped;
 use crate::sheet::{RowPlace, line_ends};
 
 /// The maximum nesting depth.
-const DEEPEST: usize = 64;
+const MAX_DEPTH: usize = 64;
 
 /// A cell's name and text.
 type Cell = (String, String);
@@ -54,7 +54,7 @@ pub fn elements(bytes: &Bytes, each: &str) -> Result<Reshaped, Error> {
         let depth = open.len();
         let Some(last) = open.last_mut() else { return Err(wrong(msg!("xml-no-open-element"))) };
         match event {
-            Event::Start(_) if depth > DEEPEST => return Err(wrong(msg!("xml-too-deep"))),
+            Event::Start(_) if depth > MAX_DEPTH => return Err(wrong(msg!("xml-too-deep"))),
             Event::Start(element) => {
                 last.has_elements = true;
                 let name = element.local_name().into_inner().to_owned();
@@ -149,7 +149,7 @@ fn table(bytes: &Bytes, rows: &[(usize, usize, Vec<Cell>)]) -> Result<Reshaped, 
         counted = (*start, counted.1 + line_ends(&bytes.content[counted.0..*start]));
         places.push(RowPlace { line: counted.1, start: *start, end: *end });
     }
-    Reshaped::of(&bytes.path, lines, places)
+    Reshaped::from_rows(&bytes.path, lines, places)
 }
 
 #[cfg(test)]

@@ -205,7 +205,7 @@ impl Error {
     }
 
     /// Creates the error for a file that duplicates another, whose votes would be counted twice.
-    pub fn held_twice(file: impl Into<String>, other: &str) -> Self {
+    pub fn duplicate_file(file: impl Into<String>, other: &str) -> Self {
         let message = msg!("duplicate-file", other);
         Self::new(ErrorKind::Setting, file, message).help(msg!("hint-omit-one"))
     }

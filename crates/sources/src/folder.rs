@@ -46,7 +46,7 @@ pub struct ReadFile {
 }
 
 /// The maximum number of file names that an error lists.
-const LISTED: usize = 10;
+const MAX_LISTED: usize = 10;
 
 /// An election folder, real or virtual.
 pub struct Folder {
@@ -133,16 +133,21 @@ impl Folder {
         if let Some(path) = self.named.get(name) {
             return Ok(path.clone());
         }
-        stays_inside(name)?;
+        is_contained(name)?;
         let path = self.root.join(name).canonicalize().map_err(|error| {
             let error = cannot_read(name, &error);
-            let there = self.names_beside(name);
+            let there = self.sibling_names(name);
             if error.kind() != ErrorKind::Missing || there.is_empty() {
                 return error;
             }
             let meant = did_you_mean(name, there.iter().map(String::as_str));
-            let more = if there.len() > LISTED { ", …" } else { "" };
-            error.help(msg!("hint-folder-contents", meant, files = there[..there.len().min(LISTED)].join(", "), more))
+            let more = if there.len() > MAX_LISTED { ", …" } else { "" };
+            error.help(msg!(
+                "hint-folder-contents",
+                meant,
+                files = there[..there.len().min(MAX_LISTED)].join(", "),
+                more
+            ))
         })?;
         if !path.starts_with(&*self.root) {
             return Err(Error::new(ErrorKind::Outside, name, msg!("link-outside-folder")).help(msg!("hint-copy-file")));
@@ -154,7 +159,7 @@ impl Folder {
     }
 
     /// Returns the sorted names next to a missing file, excluding configuration such as `election.toml`.
-    fn names_beside(&self, name: &str) -> Vec<String> {
+    fn sibling_names(&self, name: &str) -> Vec<String> {
         let folder = name.rsplit_once('/').map_or("", |(folder, _)| folder);
         let entries = self.root.join(folder).read_dir().unwrap_or_default();
         let names = entries.into_iter().filter_map(|(name, _)| name.into_string().ok());
@@ -176,7 +181,7 @@ impl Folder {
         if !named.is_empty() {
             return Ok(named);
         }
-        stays_inside(pattern)?;
+        is_contained(pattern)?;
         let name = normalised(pattern);
         let mut parts: Vec<&str> = name.split('/').filter(|part| !part.is_empty()).collect();
         if !pattern.contains('*') {
@@ -296,7 +301,7 @@ pub fn digest(content: &[u8]) -> String {
     hexadecimal(&Sha256::digest(content))
 }
 
-pub(crate) fn stays_inside(name: &str) -> Result<(), Error> {
+pub(crate) fn is_contained(name: &str) -> Result<(), Error> {
     let inside = !name.contains('\\')
         && Path::new(name).components().all(|part| matches!(part, Component::Normal(_) | Component::CurDir));
     if inside && !name.is_empty() {
@@ -390,9 +395,9 @@ mod tests {
     #[test]
     fn name_cannot_escape_folder() {
         for name in ["../a.csv", "a/../../b.csv", "/etc/hostname", "..", "", "a\\b"] {
-            assert_eq!(stays_inside(name).unwrap_err().kind(), ErrorKind::Outside, "{name}");
+            assert_eq!(is_contained(name).unwrap_err().kind(), ErrorKind::Outside, "{name}");
         }
-        assert!(stays_inside("./a/b..c.csv").is_ok());
+        assert!(is_contained("./a/b..c.csv").is_ok());
     }
 
     #[test]

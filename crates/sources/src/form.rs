@@ -116,7 +116,7 @@ pub struct Marker {
 /// The kind of values in a question's columns.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
-pub enum Holds {
+pub enum ValueKind {
     /// The names of the chosen candidates.
     #[default]
     Names,
@@ -130,7 +130,7 @@ pub enum Holds {
     Scores,
 }
 
-impl Holds {
+impl ValueKind {
     /// Returns the name used in `election.toml`.
     pub fn name(self) -> &'static str {
         match self {
@@ -162,7 +162,7 @@ pub struct Question {
     pub columns: Vec<Position>,
     /// The kind of values in those columns.
     #[serde(skip_serializing_if = "is_default")]
-    pub holds: Holds,
+    pub holds: ValueKind,
     /// The candidate of each column.
     #[serde(skip_serializing_if = "is_default")]
     pub candidates: Vec<String>,
@@ -200,7 +200,7 @@ pub struct Question {
 impl Question {
     /// Returns whether voters rank the choices.
     pub fn is_ranked(&self) -> bool {
-        matches!(self.holds, Holds::Preferences | Holds::Ranks) || self.rank.is_some() || self.order.is_some()
+        matches!(self.holds, ValueKind::Preferences | ValueKind::Ranks) || self.rank.is_some() || self.order.is_some()
     }
 
     /// Returns all columns that the question uses.

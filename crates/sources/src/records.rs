@@ -108,7 +108,7 @@ impl Record {
             let raw = &text[range.clone()];
             if let Some(end) = (raw.len() > cell.len()).then(|| memchr::memchr2(b'\n', b'\r', raw)).flatten() {
                 lines += line_ends(raw);
-                lost_quote = lost_quote.or(goes_on_after_quote(raw).then_some(range.start + end));
+                lost_quote = lost_quote.or(has_text_after_quote(raw).then_some(range.start + end));
             }
         });
         // The cell lacks its closing quote, and would swallow the rows up to the next quote.
@@ -129,7 +129,7 @@ impl Record {
 }
 
 /// Returns `true` if something other than a space follows the closing quote of a cell.
-fn goes_on_after_quote(raw: &[u8]) -> bool {
+fn has_text_after_quote(raw: &[u8]) -> bool {
     // Quotes within the cell come in pairs.
     let mut runs = raw[1..].chunk_by(|left, right| (*left == b'"') == (*right == b'"'));
     runs.any(|run| run[0] == b'"' && run.len() % 2 == 1) && runs.next().is_some_and(|run| !run[0].is_ascii_whitespace())
@@ -204,7 +204,7 @@ impl<'a> Records<'a> {
 }
 
 /// Converts classic Mac line endings, so that lines can be counted.
-pub fn mend_line_ends(text: &mut [u8]) {
+pub fn normalise_line_ends(text: &mut [u8]) {
     if memchr::memchr(b'\n', text).is_none() {
         text.iter_mut().filter(|byte| **byte == b'\r').for_each(|byte| *byte = b'\n');
     }

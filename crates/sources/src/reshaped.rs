@@ -21,7 +21,7 @@ pub struct Reshaped {
 
 impl Reshaped {
     /// Builds a table from rows. Line breaks in cells become spaces, so that each row is one line.
-    pub(crate) fn of<'c, R: IntoIterator<Item = &'c str>>(
+    pub(crate) fn from_rows<'c, R: IntoIterator<Item = &'c str>>(
         path: &str,
         rows: impl IntoIterator<Item = R>,
         places: Vec<RowPlace>,
@@ -93,7 +93,7 @@ pub fn stacked(bytes: &Bytes, delimiter: u8, begins: &str) -> Result<Reshaped, E
         cells
     });
     let lines: Vec<Vec<String>> = std::iter::once(names).chain(table).collect();
-    Reshaped::of(&bytes.path, lines.iter().map(|cells| cells.iter().map(String::as_str)), places)
+    Reshaped::from_rows(&bytes.path, lines.iter().map(|cells| cells.iter().map(String::as_str)), places)
 }
 
 /// Transposes a table. The location of a new row is the first non-empty cell of its column.
@@ -111,5 +111,5 @@ pub fn turned(bytes: &Bytes, delimiter: u8) -> Result<Reshaped, Error> {
     let places = (0..width).map(|column| filled(column).unwrap_or_default()).collect();
     let columns =
         (0..width).map(|column| rows.iter().map(move |(_, cells)| text(cells.get(column).unwrap_or_default()).trim()));
-    Reshaped::of(&bytes.path, columns, places)
+    Reshaped::from_rows(&bytes.path, columns, places)
 }

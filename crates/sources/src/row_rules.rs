@@ -29,11 +29,11 @@ pub struct RowRules {
 impl RowRules {
     /// Returns whether all settings have their defaults.
     pub fn are_default(&self) -> bool {
-        self.are_plain() && self.skip_rows == 0
+        self.is_verbatim() && self.skip_rows == 0
     }
 
     /// Returns whether cells are read verbatim and no row is skipped.
-    pub fn are_plain(&self) -> bool {
+    pub fn is_verbatim(&self) -> bool {
         self.skip.is_empty() && self.numbers == Numbers::default() && self.cells == Cells::Plain
     }
 }
@@ -70,12 +70,12 @@ pub struct SkipRule {
     /// The column to test.
     pub column: Spanned<ColumnName>,
     /// The condition on the cell.
-    pub fits: Fits,
+    pub fits: CellMatcher,
 }
 
 /// A condition on a cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Fits {
+pub enum CellMatcher {
     /// One of these texts.
     Equals(Vec<String>),
     /// One of these texts, treating line breaks as spaces.
@@ -86,7 +86,7 @@ pub enum Fits {
     Empty,
 }
 
-impl Fits {
+impl CellMatcher {
     /// Returns whether a cell matches.
     pub fn fits(&self, cell: &[u8]) -> bool {
         match self {

@@ -22,7 +22,7 @@ use crate::nearest::did_you_mean;
 use crate::opening::{is_workbook, reference};
 use crate::records::{Record, Records};
 pub use crate::row_rules::whole_number;
-use crate::row_rules::{Cells, Fits, Numbers, RowRules};
+use crate::row_rules::{CellMatcher, Cells, Numbers, RowRules};
 use crate::toml_text::TomlText;
 
 /// The delimiter and header size of a file.
@@ -55,7 +55,7 @@ pub struct Sheet<'a> {
     /// Whether the whole text is valid UTF-8, so that rows need not be checked.
     all_utf8: bool,
     /// Whether the file continues after these bytes, so that an open quote may still be closed.
-    goes_on: bool,
+    continues: bool,
     /// Whether whitespace around cells is significant.
     exact: bool,
     /// The sheet name, if the rows come from a workbook.
@@ -64,7 +64,7 @@ pub struct Sheet<'a> {
     numbers: Numbers,
     form: Cells,
     /// Rows are skipped if their cell in one of these columns matches.
-    skip: Vec<(usize, Fits)>,
+    skip: Vec<(usize, CellMatcher)>,
     /// Whether the rows are stations, in which case rows with only empty cells are skipped.
     of_stations: bool,
     /// Columns in which an empty cell inherits the value above it, with that value.
@@ -102,7 +102,7 @@ pub struct Skipped {
 }
 
 /// The maximum number of skipped lines to list.
-const LISTED: usize = 10;
+const MAX_LISTED: usize = 10;
 
 /// The location of a row in its file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -210,7 +210,7 @@ impl<'a> Sheet<'a> {
     }
 
     /// Opens a file with row rules and reads its header.
-    pub fn open_by(bytes: &'a Bytes, shape: Shape, rules: &RowRules, file: &TomlText) -> Result<Self, Error> {
+    pub fn open_with_rules(bytes: &'a Bytes, shape: Shape, rules: &RowRules, file: &TomlText) -> Result<Self, Error> {
         let header_rows = rules.skip_rows.saturating_add(shape.header_rows);
         let mut sheet = Self::open_part(bytes, Shape { header_rows, ..shape }, false)?;
         sheet = sheet.with_cells(rules.cells);
@@ -261,10 +261,10 @@ impl<'a> Sheet<'a> {
         self
     }
 
-    /// Opens a file, or only its start if `goes_on` is set, and reads its header.
-    pub fn open_part(bytes: &'a Bytes, shape: Shape, goes_on: bool) -> Result<Self, Error> {
+    /// Opens a file, or only its start if `continues` is set, and reads its header.
+    pub fn open_part(bytes: &'a Bytes, shape: Shape, continues: bool) -> Result<Self, Error> {
         let path = bytes.path.as_str();
-        let content = without_mark(bytes)?;
+        let content = strip_bom(bytes)?;
         if content.trim_ascii().is_empty() {
             return Err(Error::new(ErrorKind::Empty, path, msg!("file-empty")));
         }
@@ -280,7 +280,7 @@ impl<'a> Sheet<'a> {
             least: None,
             may_be_longer: false,
             all_utf8: std::str::from_utf8(content).is_ok(),
-            goes_on,
+            continues,
             exact: false,
             part: is_workbook(bytes.read_as.as_ref()).then(|| part_of(bytes)),
             numbers: Numbers::default(),
@@ -298,7 +298,7 @@ impl<'a> Sheet<'a> {
 
     /// Passes the rows of the next [block](crate::blocks) to `read`, after all earlier rows have been consumed. Offsets
     /// are relative to the block.
-    pub fn go_on<T>(&mut self, content: &[u8], read: impl FnOnce(&mut Sheet) -> T) -> T {
+    pub fn read_block<T>(&mut self, content: &[u8], read: impl FnOnce(&mut Sheet) -> T) -> T {
         let records = Records::new(content, self.shape.delimiter, self.records.line());
         let mut next = Sheet { content, records, all_utf8: std::str::from_utf8(content).is_ok(), ..self.clone() };
         let read = read(&mut next);
@@ -381,7 +381,7 @@ impl<'a> Sheet<'a> {
         loop {
             let Some(place) = self.records.next(&mut self.record) else { return Ok(None) };
             let malformed = self.malformed(place);
-            if self.goes_on && malformed == Some(Malformed::QuoteUnclosed) && self.records.unread() == 0 {
+            if self.continues && malformed == Some(Malformed::QuoteUnclosed) && self.records.unread() == 0 {
                 return Ok(None);
             }
             if self.admits(place, malformed) {
@@ -410,7 +410,7 @@ impl<'a> Sheet<'a> {
             // A note below the data often has fewer cells than a data row.
             if self.skip.iter().any(|(column, fits)| fits.fits(row.cell(*column))) {
                 self.skipped.rows += 1;
-                if self.skipped.first.len() < LISTED {
+                if self.skipped.first.len() < MAX_LISTED {
                     self.skipped.first.push(place.line);
                     self.passed_over.push((place, self.record.clone()));
                 }
@@ -576,7 +576,7 @@ impl<'a> Sheet<'a> {
                     .spot(file.spot(column.span()))
                     .label(msg!("not-in-file", file = self.path))),
             },
-            ColumnName::File(cell) => self.of_the_name(cell, column.span(), file),
+            ColumnName::File(cell) => self.file_name_column(cell, column.span(), file),
             ColumnName::Position(position) => match self.width {
                 Some(width) if *position > width => {
                     let message = msg!("file-column-count", file = self.path, width);
@@ -588,8 +588,8 @@ impl<'a> Sheet<'a> {
     }
 
     /// Returns the virtual column for a value taken from the file name.
-    fn of_the_name(&self, cell: &FileCell, span: std::ops::Range<usize>, file: &TomlText) -> Result<usize, Error> {
-        let text = cell.of_sheet(self.path, self.part).map_err(|message| file.complain(span.clone(), message))?;
+    fn file_name_column(&self, cell: &FileCell, span: std::ops::Range<usize>, file: &TomlText) -> Result<usize, Error> {
+        let text = cell.value_in_sheet(self.path, self.part).map_err(|message| file.complain(span.clone(), message))?;
         for (at, place) in self.named_cells.iter().enumerate() {
             if place.get_or_init(|| (cell.clone(), text.clone())).0 == *cell {
                 return Ok(NAMED_CELL - at);
@@ -714,7 +714,7 @@ pub fn row_text(bytes: &Bytes, row: RowPlace) -> String {
 pub const BYTE_ORDER_MARK: &[u8] = b"\xef\xbb\xbf";
 
 /// Strips a leading byte order mark.
-fn without_mark(bytes: &Bytes) -> Result<&[u8], Error> {
+fn strip_bom(bytes: &Bytes) -> Result<&[u8], Error> {
     let content = bytes.content.as_slice();
     if content.starts_with(b"\xff\xfe") || content.starts_with(b"\xfe\xff") {
         return Err(Error::new(ErrorKind::NotUtf8, bytes.path.as_str(), msg!("file-is-utf16"))

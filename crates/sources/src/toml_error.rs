@@ -43,14 +43,14 @@ static EXPECTED: [(&str, Message, Message); 9] = [
 /// Converts a TOML error into a user-facing one.
 pub(crate) fn explain(name: &str, text: &str, error: &toml::de::Error) -> Error {
     let span = error.span().unwrap_or(0..0);
-    let said = error.message().replace('\n', "; ");
-    let known = missing(text, &span, &said)
+    let reported = error.message().replace('\n', "; ");
+    let known = missing(text, &span, &reported)
         .or_else(|| day(text, &span))
-        .or_else(|| unknown(text, &span, &said))
-        .or_else(|| other_type(&said))
-        .or_else(|| unclosed(&said));
+        .or_else(|| unknown(text, &span, &reported))
+        .or_else(|| other_type(&reported))
+        .or_else(|| unclosed(&reported));
     let Explained { message, help, at } =
-        known.unwrap_or_else(|| Explained { message: Message::decode(&said), help: None, at: None });
+        known.unwrap_or_else(|| Explained { message: Message::decode(&reported), help: None, at: None });
     let error = Error::new(ErrorKind::Syntax, name, message).spot(Spot::in_text(text, at.unwrap_or(span)));
     match help {
         Some(help) => error.help(help),
@@ -70,13 +70,13 @@ fn explained(message: Message, help: Message) -> Explained {
 }
 
 /// Returns the names between backticks, in order.
-fn quoted(said: &str) -> Vec<&str> {
-    said.split('`').skip(1).step_by(2).collect()
+fn quoted(reported: &str) -> Vec<&str> {
+    reported.split('`').skip(1).step_by(2).collect()
 }
 
 /// Explains a key that is missing or commented out, as `saylau init` leaves keys that it cannot fill in.
-fn missing(text: &str, span: &Range<usize>, said: &str) -> Option<Explained> {
-    let key = *quoted(said.strip_prefix("missing field")?).first()?;
+fn missing(text: &str, span: &Range<usize>, reported: &str) -> Option<Explained> {
+    let key = *quoted(reported.strip_prefix("missing field")?).first()?;
     let example = example(key);
     let table = text.get(span.start..)?;
     // A table's keys end at the next table header.
@@ -123,11 +123,11 @@ fn day(text: &str, span: &Range<usize>) -> Option<Explained> {
 }
 
 /// Explains an unknown key or value.
-fn unknown(text: &str, span: &Range<usize>, said: &str) -> Option<Explained> {
-    let rest = said.strip_prefix("unknown field").or_else(|| said.strip_prefix("unknown variant"))?;
+fn unknown(text: &str, span: &Range<usize>, reported: &str) -> Option<Explained> {
+    let rest = reported.strip_prefix("unknown field").or_else(|| reported.strip_prefix("unknown variant"))?;
     let names = quoted(rest);
     let (given, known) = names.split_first()?;
-    let is_key = said.starts_with("unknown field")
+    let is_key = reported.starts_with("unknown field")
         || text.get(span.end..).is_some_and(|behind| behind.trim_start_matches([' ', '\t']).starts_with('='));
     let meant = did_you_mean(given, known.iter().copied());
     let known = known.join(", ");
@@ -139,8 +139,8 @@ fn unknown(text: &str, span: &Range<usize>, said: &str) -> Option<Explained> {
 }
 
 /// Explains a value of the wrong type, such as a string for a number.
-fn other_type(said: &str) -> Option<Explained> {
-    let (found, expected) = said.strip_prefix("invalid type: ")?.rsplit_once(", expected ")?;
+fn other_type(reported: &str) -> Option<Explained> {
+    let (found, expected) = reported.strip_prefix("invalid type: ")?.rsplit_once(", expected ")?;
     let number = found.strip_prefix("integer ").or_else(|| found.strip_prefix("floating point "));
     let found = match (found, found.strip_prefix("string "), number) {
         ("map", ..) => msg!("noun-table"),
@@ -156,8 +156,8 @@ fn other_type(said: &str) -> Option<Explained> {
 }
 
 /// Explains an unclosed string.
-fn unclosed(said: &str) -> Option<Explained> {
-    let quote = ["invalid basic string", "invalid literal string"].iter().any(|begin| said.starts_with(begin));
+fn unclosed(reported: &str) -> Option<Explained> {
+    let quote = ["invalid basic string", "invalid literal string"].iter().any(|begin| reported.starts_with(begin));
     quote.then(|| explained(msg!("string-unclosed"), msg!("hint-close-string")))
 }
 
@@ -185,13 +185,13 @@ mod tests {
         President,
     }
 
-    fn said(text: &str) -> (String, String, usize) {
+    fn reported(text: &str) -> (String, String, usize) {
         let error = explain("election.toml", text, &toml::from_str::<File>(text).unwrap_err());
         (error.message().to_owned(), error.help_text().unwrap_or_default().to_owned(), error.line().unwrap())
     }
 
     fn is(text: &str, message: &str, help: &str, line: usize) {
-        assert_eq!(said(text), (message.to_owned(), help.to_owned(), line), "{text}");
+        assert_eq!(reported(text), (message.to_owned(), help.to_owned(), line), "{text}");
     }
 
     #[test]
@@ -201,15 +201,15 @@ mod tests {
             #[allow(dead_code, reason = "only whether it can be read matters")]
             votes: ColumnName,
         }
-        let said = |text: &str| {
+        let reported = |text: &str| {
             let error = explain("election.toml", text, &toml::from_str::<Columns>(text).unwrap_err());
             Language::ALL.map(|language| error.message_in(language).to_owned())
         };
         assert_eq!(
-            said("votes = 0"),
+            reported("votes = 0"),
             ["бағандар 1-ден бастап нөмірленеді", "столбцы нумеруются с 1", "columns are numbered from 1"]
         );
-        let [kazakh, russian, english] = said("votes = true");
+        let [kazakh, russian, english] = reported("votes = true");
         assert!(kazakh.starts_with("күтілгені баған: "), "{kazakh}");
         assert!(russian.starts_with("ожидается столбец: "), "{russian}");
         assert!(english.starts_with("expected a column: "), "{english}");

@@ -4,33 +4,33 @@ use crate::error::{Error, ErrorKind};
 use saylau_i18n::message::msg;
 
 /// The maximum number of columns, which equals that of a workbook sheet.
-pub const MOST_COLUMNS: usize = 1 << 14;
+pub const MAX_COLUMNS: usize = 1 << 14;
 
 /// The maximum size of a header row in bytes.
-pub const LONGEST_HEADER: usize = 4 << 20;
+pub const MAX_HEADER_BYTES: usize = 4 << 20;
 
 /// The possible delimiters.
 const SEPARATORS: [u8; 4] = *b",;\t|";
 
 /// Rejects a text whose first rows are too wide under any delimiter.
-pub fn refuse_wide(name: &str, beginning: &[u8]) -> Result<(), Error> {
-    for line in beginning.split(|byte| matches!(byte, b'\n' | b'\r')).filter(|line| line.len() >= MOST_COLUMNS) {
+pub fn check_width(name: &str, beginning: &[u8]) -> Result<(), Error> {
+    for line in beginning.split(|byte| matches!(byte, b'\n' | b'\r')).filter(|line| line.len() >= MAX_COLUMNS) {
         let mut met = [0_usize; 256];
         for byte in line {
             met[usize::from(*byte)] += 1;
         }
         let columns = SEPARATORS.iter().map(|separator| met[usize::from(*separator)] + 1).max().unwrap_or(1);
-        refuse_columns(name, columns, line.len())?;
+        check_column_limits(name, columns, line.len())?;
     }
     Ok(())
 }
 
 /// Rejects too many columns or too long a header.
-pub fn refuse_columns(name: &str, columns: usize, headers: usize) -> Result<(), Error> {
-    let message = if columns > MOST_COLUMNS {
-        msg!("too-many-columns", most_columns = MOST_COLUMNS)
-    } else if headers > LONGEST_HEADER {
-        msg!("header-too-long", longest_header = LONGEST_HEADER)
+pub fn check_column_limits(name: &str, columns: usize, headers: usize) -> Result<(), Error> {
+    let message = if columns > MAX_COLUMNS {
+        msg!("too-many-columns", most_columns = MAX_COLUMNS)
+    } else if headers > MAX_HEADER_BYTES {
+        msg!("header-too-long", longest_header = MAX_HEADER_BYTES)
     } else {
         return Ok(());
     };
@@ -44,7 +44,7 @@ mod tests {
 
     #[test]
     fn width_limit_equals_workbook_limit() {
-        let refused = |text: &str| refuse_wide("wide.csv", text.as_bytes()).err().map(|error| error.to_string());
+        let refused = |text: &str| check_width("wide.csv", text.as_bytes()).err().map(|error| error.to_string());
         let table = |columns: usize| format!("Results\nstation{}\n1\n", ";a".repeat(columns - 1));
         assert_eq!(refused(&table(16_384)), None);
         assert!(refused(&table(16_385)).unwrap().contains("more than 16384 columns"));

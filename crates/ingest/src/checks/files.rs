@@ -264,7 +264,7 @@ fn tail(head: &Head) -> Option<Vec<u8>> {
         return file.read_to_end(&mut tail).ok().map(|_| tail);
     }
     let opened = head.path.stream(&head.name, &head.opening).ok()?;
-    opened.stamp.forgo();
+    opened.stamp.skip_digest();
     let mut text = opened.text;
     while (&mut text).take(TAIL_BYTES as u64).read_to_end(&mut tail).ok()? > 0 {
         tail.drain(..tail.len().saturating_sub(TAIL_BYTES));

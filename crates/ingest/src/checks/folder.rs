@@ -9,7 +9,7 @@ use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::Error;
 use saylau_sources::folder::is_meant;
 use saylau_sources::input::InputPath;
-use saylau_sources::row_rules::Fits;
+use saylau_sources::row_rules::CellMatcher;
 use saylau_tally::election::ContestKind;
 use saylau_tally::finding::Code;
 use saylau_tally::mapping::{self, Mapping, Meaning};
@@ -196,11 +196,11 @@ fn select_rows(table: &mut Table, sources: &[&SourceSettings]) {
     for rule in &source.rules.skip {
         let Some(column) = find(table, rule.column.get_ref()) else { continue };
         match &rule.fits {
-            Fits::Equals(cells) | Fits::EqualsInOneLine(cells) => {
+            CellMatcher::Equals(cells) | CellMatcher::EqualsInOneLine(cells) => {
                 table.filters.extend(cells.iter().map(|cell| (column, RowFilter::skip("", cell))));
             }
-            Fits::Empty => table.filters.push((column, RowFilter::skip("", ""))),
-            Fits::StartsWith(starts) => {
+            CellMatcher::Empty => table.filters.push((column, RowFilter::skip("", ""))),
+            CellMatcher::StartsWith(starts) => {
                 table.roles[column] = table.roles[column].or(Some(Role::None));
                 table.exclude(column, RowKind::LeftOut, |cell| starts.iter().any(|start| cell.starts_with(start)));
             }

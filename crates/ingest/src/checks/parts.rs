@@ -8,7 +8,7 @@ use std::hash::{BuildHasher, Hash, Hasher};
 use rustc_hash::{FxBuildHasher, FxHashMap};
 use saylau_i18n::message::{Message, msg};
 use saylau_sources::ballots::groups::pattern;
-use saylau_sources::form::{Holds, Keep};
+use saylau_sources::form::{Keep, ValueKind};
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
 
@@ -124,7 +124,7 @@ fn check_one_choice(part: &Part, request: &Request, asker: &mut Asker) {
     else {
         return;
     };
-    if most > 1 && part.vote.question.holds != Holds::Scores {
+    if most > 1 && part.vote.question.holds != ValueKind::Scores {
         let allowed = request.choices.seats.filter(|seats| *seats > 1).unwrap_or(most as u64);
         let answers = [
             Answer::new([Argument::new("votes-each", 1)], msg!("choice-one-mark")),

@@ -27,7 +27,7 @@ pub(crate) struct Context<'a> {
 }
 
 impl<'a> Context<'a> {
-    pub(crate) fn of_request(request: &Request<'a>) -> Self {
+    pub(crate) fn from_request(request: &Request<'a>) -> Self {
         let choices = &request.choices;
         Self {
             days: choices.date.map(|day| (day, request.second_date.unwrap_or(day).max(day))),

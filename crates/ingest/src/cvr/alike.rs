@@ -129,9 +129,9 @@ impl RowSplitter {
         needs: &Needs,
         own: OwnCells,
     ) -> Option<Self> {
-        let is_beside = |column: &usize| !(marks.0..=marks.1).contains(column);
+        let is_metadata_header = |column: &usize| !(marks.0..=marks.1).contains(column);
         let is_in_place = |column: &usize| needs.reads(*column) || own.columns().all(|own| own != *column);
-        let columns: Vec<usize> = (0..width).filter(is_beside).filter(is_in_place).collect();
+        let columns: Vec<usize> = (0..width).filter(is_metadata_header).filter(is_in_place).collect();
         let run = |run: &[usize]| Run {
             first: run[0],
             last: run[run.len() - 1],
@@ -141,7 +141,7 @@ impl RowSplitter {
         let fits = marks.0 <= marks.1
             && marks.1 < width
             && own.columns().chain(needs.number).all(|column| column < width)
-            && needs.columns.iter().chain(&needs.number).all(is_beside);
+            && needs.columns.iter().chain(&needs.number).all(is_metadata_header);
         fits.then_some(Self { delimiter, width, marks, runs, number: needs.number, own })
     }
 
@@ -390,7 +390,7 @@ mod tests {
                 .unwrap();
                 write!(numbers, "KZ-{ballot:05x}0").unwrap();
             }
-            let opened = opening::of_stream("a.csv", Box::new(Cursor::new(text)), &Wanted::default()).unwrap();
+            let opened = opening::from_stream("a.csv", Box::new(Cursor::new(text)), &Wanted::default()).unwrap();
             let (file, mut counted) = (
                 ExportInput {
                     name: "a.csv".to_owned(),

@@ -30,7 +30,7 @@ pub(crate) struct Marked {
 
 /// Returns the indices of the candidate columns. A column headed by a metadata word is included only if it is next to a
 /// candidate's column and its marks behave like a candidate's.
-pub(crate) fn of_candidates(columns: &[Marked]) -> Vec<usize> {
+pub(crate) fn candidate_columns(columns: &[Marked]) -> Vec<usize> {
     let names: Vec<&Marked> = columns.iter().filter(|one| !one.is_word).collect();
     let rows = columns.first().map_or(0, |first| first.rows.len());
     let blank: Vec<usize> = (0..rows).filter(|&row| names.iter().all(|name| !name.rows[row])).collect();
@@ -50,6 +50,6 @@ pub(crate) fn of_candidates(columns: &[Marked]) -> Vec<usize> {
 
 /// Whether the `odd` (unreadable) cells among a column's `filled` cells are rare enough to be typos, which spoil only
 /// their own ballots and do not disqualify the column.
-pub(crate) fn is_slip(odd: usize, filled: usize) -> bool {
+pub(crate) fn are_typos(odd: usize, filled: usize) -> bool {
     odd == 0 || (odd < filled && odd <= filled.div_ceil(CELLS_PER_TYPO))
 }

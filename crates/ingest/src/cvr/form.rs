@@ -5,7 +5,7 @@ use saylau_i18n::message::msg;
 use saylau_sources::ballots::groups::{Group, Grouping};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::{Bytes, ReadFile};
-use saylau_sources::form::{Form, Holds, Keep, Question};
+use saylau_sources::form::{Form, Keep, Question, ValueKind};
 use saylau_sources::opening::{Opened, Wanted};
 use saylau_sources::reason::Reason;
 use saylau_sources::sheet::{Row, Sheet, text};
@@ -26,7 +26,7 @@ const MAX_SCORE_OR_RANK: u64 = 1000;
 pub(crate) fn read(file: &ExportInput, wanted: &Wanted, form: &Form, take: &mut dyn Take) -> Result<ReadFile, Error> {
     let Opened { text, read_as, stamp } = file.path.stream_to_count(&file.name, wanted)?;
     if !take.needs_digest() {
-        stamp.forgo();
+        stamp.skip_digest();
     }
     let (first, rest) = Rows::open(&file.name, text, form.delimiter, read_as.clone())?;
     if form.keep == Some(Keep::Together) {
@@ -44,7 +44,7 @@ pub(crate) fn read(file: &ExportInput, wanted: &Wanted, form: &Form, take: &mut 
         let (mut sheet, mut reader) = FormReader::open(&first, form, take.has_all_contests())?;
         let mut cache = AnswerCache::new(form.questions.iter().flat_map(Question::positions));
         take.begin(&sheet, &[])?;
-        let own = OwnCells::of(form, &reader.header);
+        let own = OwnCells::new(form, &reader.header);
         let markers = form.not_ballots.iter().map(|marker| marker.column.0);
         let weight = form.weight.map(|weight| weight.column.0).filter(|_| own.weight_column().is_none());
         let (needed, rest) = (markers.chain(weight).collect::<Vec<_>>(), rest.with_own_cells(own));
@@ -127,7 +127,7 @@ fn emit_ballot(
 /// Whether `row` has a whole number in every column of a question that expects names, as a hand-made total does.
 fn has_numbers_for_names(question: &Question, row: &Row) -> bool {
     let is_figure = |column: usize| column > 0 && row.whole_number(row.cell(column)).is_some();
-    question.holds == Holds::Names && question.positions().all(is_figure)
+    question.holds == ValueKind::Names && question.positions().all(is_figure)
 }
 
 /// The meaning of a response cell under the form's description.
@@ -355,7 +355,7 @@ impl ContestRegistry {
             let first = match question.rank.map(|rank| (said(text(row.cell(rank.0))), rank.0)) {
                 Some((CellMeaning::Text(rank), column)) => number(rank, column, MAX_SCORE_OR_RANK)? + zero,
                 Some(_) => 0,
-                None if question.holds == Holds::Preferences => place,
+                None if question.holds == ValueKind::Preferences => place,
                 None => 1,
             };
             let is_whole = question.holds.is_by_candidate() || meanings.contains_key(&lookup_key(cell));
@@ -365,9 +365,11 @@ impl ContestRegistry {
                     marks.passed_over.push((rank, None));
                 }
                 let (choice, rank, number) = match (said(name), question.holds) {
-                    (CellMeaning::Text(cell), Holds::Marks) => (at, 1, number(cell, column, 1)?),
-                    (CellMeaning::Text(cell), Holds::Ranks) => (at, number(cell, column, MAX_SCORE_OR_RANK)? + zero, 1),
-                    (CellMeaning::Text(cell), Holds::Scores) => (at, 1, number(cell, column, MAX_SCORE_OR_RANK)?),
+                    (CellMeaning::Text(cell), ValueKind::Marks) => (at, 1, number(cell, column, 1)?),
+                    (CellMeaning::Text(cell), ValueKind::Ranks) => {
+                        (at, number(cell, column, MAX_SCORE_OR_RANK)? + zero, 1)
+                    }
+                    (CellMeaning::Text(cell), ValueKind::Scores) => (at, 1, number(cell, column, MAX_SCORE_OR_RANK)?),
                     (CellMeaning::Text(name), _) => {
                         let written = written.filter(|(other, _)| *other == name);
                         (

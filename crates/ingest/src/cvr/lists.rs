@@ -8,13 +8,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, folded};
-use super::boxes::{self, Marked, is_slip};
+use super::boxes::{self, Marked, are_typos};
 use super::ess::NameColumns;
 use super::rows::{AnswerCache, Rows};
 use super::table::{MarkLayout, is_header, read_answer};
 use super::words::{
-    is_abstention, is_answer, is_beside, is_choice_header, is_fate, is_form_header, is_in_word_list, is_marked,
-    is_total, is_voter_header, mentions_votes, no_choice, starts_with_sum_word,
+    is_abstention, is_answer, is_choice_header, is_form_header, is_in_word_list, is_marked, is_metadata_header,
+    is_status_header, is_total, is_voter_header, mentions_votes, no_choice, starts_with_sum_word,
 };
 use super::{dominion_csv, ess};
 use saylau_sources::error::Error;
@@ -91,7 +91,7 @@ pub(crate) fn detect_layout(rows: &[Vec<String>]) -> Option<ListLayout> {
             let others = || numbered().filter_map(|row| row.get(column)).filter(|other| is_marked(other).is_none());
             others().any(|other| other == cell) && others().any(|other| other != cell)
         };
-        is_beside(&header[0])
+        is_metadata_header(&header[0])
             && row.first().is_some_and(String::is_empty)
             && filled(row) > 1
             && row.iter().all(is_text)
@@ -178,7 +178,7 @@ impl<'r> Sample<'r> {
 
     /// Whether the header of `column` describes ballot or voter metadata rather than a candidate.
     fn is_metadata(&self, column: usize) -> bool {
-        is_beside(&self.header[column]) && self.candidate(column).is_none()
+        is_metadata_header(&self.header[column]) && self.candidate(column).is_none()
     }
 
     /// Finds the contests with mark columns and those with name columns; `None` if the rows are not ballots, or are
@@ -263,15 +263,15 @@ impl<'r> Sample<'r> {
         let holds_marks = |column: usize| {
             let name = self.candidate(column).map(|(_, name)| name);
             let odd = self.cells(column).filter(|cell| is_marked(cell).is_none() && Some(*cell) != name).count();
-            is_slip(odd, self.cells(column).count())
+            are_typos(odd, self.cells(column).count())
         };
         let marks = |column: usize| {
             let is_marked = |cell: &String| !cell.is_empty() && is_marked(cell) != Some(false);
             let rows = self.ballots.iter().map(|row| row.get(column).is_some_and(is_marked)).collect();
             Marked { column, is_word: self.is_metadata(column), rows }
         };
-        let may_be = |column: &usize| holds_marks(*column) && !is_fate(&self.header[*column]);
-        let all = boxes::of_candidates(&(0..self.header.len()).filter(may_be).map(marks).collect::<Vec<_>>());
+        let may_be = |column: &usize| holds_marks(*column) && !is_status_header(&self.header[*column]);
+        let all = boxes::candidate_columns(&(0..self.header.len()).filter(may_be).map(marks).collect::<Vec<_>>());
         let contest = |column: usize| self.candidate(column).map(|(contest, _)| contest);
         let mut columns_of: BTreeMap<&str, usize> = BTreeMap::new();
         for contest in free.iter().filter_map(|&column| contest(column)) {

@@ -122,7 +122,7 @@ fn read_export(
         let opened = file.opened.take().map_or_else(|| file.path.stream_to_count(&file.name, wanted), Ok)?;
         let Opened { mut text, read_as, stamp } = opened;
         if !take.needs_digest() {
-            stamp.forgo();
+            stamp.skip_digest();
         }
         let mut head = Vec::new();
         (&mut text).take(SAMPLE_BYTES).read_to_end(&mut head).map_err(|error| explain(&file.name, error))?;

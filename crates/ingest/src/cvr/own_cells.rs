@@ -31,7 +31,7 @@ pub(crate) struct Own {
 
 impl OwnCells {
     /// Finds the per-row columns of a form with these `header` rows.
-    pub(crate) fn of(form: &Form, header: &[Vec<String>]) -> Self {
+    pub(crate) fn new(form: &Form, header: &[Vec<String>]) -> Self {
         let labels = |column: usize| header.iter().filter_map(move |row| row.get(column));
         let voter: Vec<usize> = form.voter.iter().map(|column| column.0).collect();
         Self {

@@ -4,7 +4,7 @@
 //! small polling stations can look like that in a few rows, but never in many.
 
 use super::ballot::{Contest, folded};
-use super::boxes::is_slip;
+use super::boxes::are_typos;
 use super::lists::split_candidate_header;
 use super::table::MarkLayout;
 use super::words::{is_ballot_metadata, is_in_word_list, is_voter_header};
@@ -30,7 +30,7 @@ pub(crate) fn detect_layout(rows: &[Vec<String>]) -> Option<MarkLayout> {
     let cells = |column: usize| ballots.iter().filter_map(move |row| row.get(column)).filter(|cell| !cell.is_empty());
     let holds_ranks = |column: &usize| {
         let odd = cells(*column).filter(|cell| parse_rank(cell).is_none()).count();
-        !header[*column].is_empty() && is_slip(odd, cells(*column).count())
+        !header[*column].is_empty() && are_typos(odd, cells(*column).count())
     };
     let is_number = |name: &String| is_in_word_list(name, "ballot");
     let enough =

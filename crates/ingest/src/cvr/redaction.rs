@@ -4,7 +4,7 @@ use saylau_i18n::message::msg;
 use saylau_sources::sheet::{Row, text};
 
 use super::ballot::Take;
-use super::words::says_that_it_hides;
+use super::words::has_redaction_word;
 
 /// The most characters of a redacted cell that the warning quotes.
 const EXAMPLE_CHARS: usize = 20;
@@ -25,7 +25,7 @@ impl RedactionRule {
         }
         let cell = text(cell);
         let is_crossed = (self.single_x || cell.len() > 1) && cell.bytes().all(|byte| matches!(byte, b'x' | b'X'));
-        is_crossed || cell.chars().all(|sign| matches!(sign, '*' | '#' | '█')) || says_that_it_hides(cell)
+        is_crossed || cell.chars().all(|sign| matches!(sign, '*' | '#' | '█')) || has_redaction_word(cell)
     }
 }
 

@@ -102,15 +102,15 @@ impl<'t> Rows<'t> {
         let (mut now, mut next): (Vec<Block>, Vec<Block>) = (blocks(), blocks());
         let (mut papers, mut row_cache, mut filled) = (KeyIds::default(), RowCache::default(), Ok(true));
         loop {
-            let goes_on = matches!(filled, Ok(true));
+            let continues = matches!(filled, Ok(true));
             let (rows, filling, into, splitter, known) =
                 (&mut self, &mut filled, &mut next, splitter.as_ref(), &papers);
             rayon::in_place_scope(|scope| {
-                if goes_on {
+                if continues {
                     scope.spawn(move |scope| *filling = rows.fill_all(into, splitter, known, scope));
                 }
                 now.iter().filter(|block| !block.text.is_empty()).try_for_each(|block| {
-                    sheet.go_on(&block.text, |sheet| {
+                    sheet.read_block(&block.text, |sheet| {
                         splitter.iter().try_for_each(|splitter| {
                             row_cache.count_block((splitter, known), block, sheet, take, &mut read)
                         })?;
@@ -118,7 +118,7 @@ impl<'t> Rows<'t> {
                     })
                 })
             })?;
-            if !goes_on {
+            if !continues {
                 return filled.map(drop);
             }
             papers.append(&mut row_cache.fresh);

@@ -139,7 +139,7 @@ pub(crate) fn concatenate(parts: &mut Parts, wanted: &Wanted) -> Result<Option<(
         }
         let same = |batch: &&(usize, Range<usize>)| !ballots.is_empty() && all[batch.1.clone()] == *ballots;
         if let Some((other, _)) = batches.iter().find(same) {
-            return Err(Error::held_twice(name, parts.name(*other)));
+            return Err(Error::duplicate_file(name, parts.name(*other)));
         }
         batches.push((part, all.len()..all.len() + ballots.len()));
         all.extend_from_slice(ballots);

@@ -43,11 +43,11 @@ pub(crate) fn is_hidden(cell: &str) -> bool {
     if cell.starts_with(|c: char| c.is_ascii_digit()) {
         return false;
     }
-    (normalised_chars(cell).next().is_none() && !cell.trim().is_empty()) || says_that_it_hides(cell)
+    (normalised_chars(cell).next().is_none() && !cell.trim().is_empty()) || has_redaction_word(cell)
 }
 
 /// Whether `cell` starts with `redacted`, `suppressed` or `withheld`, ignoring case and punctuation.
-pub(crate) fn says_that_it_hides(cell: &str) -> bool {
+pub(crate) fn has_redaction_word(cell: &str) -> bool {
     begins_with_any(cell, &REDACTION_WORDS)
 }
 
@@ -94,7 +94,7 @@ pub(crate) fn is_in_word_list(header: &str, sort: &str) -> bool {
 }
 
 /// Whether `header` is empty or names an identifier column (id, station, region, contest), which must not be summed.
-pub(crate) fn names_a_thing(header: &str) -> bool {
+pub(crate) fn is_identifier_header(header: &str) -> bool {
     let plain = header.trim().to_lowercase().replace([' ', '-'], "_");
     plain.is_empty()
         || plain.ends_with("_id")
@@ -116,7 +116,7 @@ fn list_words(sort: &str) -> impl Iterator<Item = &'static str> {
 
 /// Whether `header` consists only of words for ballot or voter metadata, as `Voter Name` and `Email Address` do. An
 /// empty header does not.
-pub(crate) fn is_beside(header: &str) -> bool {
+pub(crate) fn is_metadata_header(header: &str) -> bool {
     !header.is_empty()
         && is_concatenation(&normalised(&header.replace('/', " ")), &["record", "voter", "beside", "remarks"])
 }
@@ -126,20 +126,20 @@ pub(crate) fn is_remarks_header(header: &str) -> bool {
 }
 
 /// Whether `header` names a ballot status such as `Spoiled`, whose marks fall in rows where no candidate is marked.
-pub(crate) fn is_fate(header: &str) -> bool {
-    is_beside(header) && list_words("fate").any(|word| normalised(header).contains(word))
+pub(crate) fn is_status_header(header: &str) -> bool {
+    is_metadata_header(header) && list_words("fate").any(|word| normalised(header).contains(word))
 }
 
 /// Whether `header` names a column that identifies the voter or ballot, or gives the time of voting.
 pub(crate) fn is_voter_header(header: &str) -> bool {
     let letters = normalised(header);
-    is_beside(header) && list_words("voter").any(|word| letters.contains(word))
+    is_metadata_header(header) && list_words("voter").any(|word| letters.contains(word))
 }
 
 /// Whether `header` names a column that online forms add, such as the respondent or a timestamp.
 pub(crate) fn is_form_header(header: &str) -> bool {
     let letters = normalised(header);
-    is_beside(header) && list_words("form").any(|word| letters.contains(word))
+    is_metadata_header(header) && list_words("form").any(|word| letters.contains(word))
 }
 
 /// Whether `header` is a generic label for the voter's choice, such as `Choice`, `Vote` or `Candidate`.
@@ -190,7 +190,7 @@ pub(crate) fn is_marked(cell: &str) -> Option<bool> {
     if MARKED.contains(&cell.as_str()) {
         return Some(true);
     }
-    (NOT_MARKED.contains(&cell.as_str()) || says_that_it_hides(&cell)).then_some(false)
+    (NOT_MARKED.contains(&cell.as_str()) || has_redaction_word(&cell)).then_some(false)
 }
 
 /// Whether `cell` is an answer to a question or roll call, such as `Yes`, `Against` or `Abstain`.

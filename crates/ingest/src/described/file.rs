@@ -10,7 +10,7 @@ use saylau_sources::coded::{CodedFile, CodedRows};
 use saylau_sources::error::Error;
 use saylau_sources::folder::{Bytes, Folder, ReadFile};
 use saylau_sources::opening::{Digest, Opened, explain};
-use saylau_sources::records::mend_line_ends;
+use saylau_sources::records::normalise_line_ends;
 use saylau_sources::sheet::BYTE_ORDER_MARK;
 
 use super::interner::Interner;
@@ -62,7 +62,7 @@ impl<'a> FileReader<'a> {
         }
         let (InputFile { path, opening }, is_first) = (self.input, self.bytes.is_none());
         let mut bytes = self.bytes.take().map_or_else(|| self.folder.read_text(path, opening), Ok)?;
-        mend_line_ends(&mut bytes.content);
+        normalise_line_ends(&mut bytes.content);
         let (digest, read_as) = (Digest { sha256: bytes.sha256.clone(), length: bytes.length }, bytes.read_as.clone());
         let reshaped = shape::reshape(&bytes, given.source, given.description)?;
         let (mut table, mut sheet) = TableReader::open(given, usage, &bytes, reshaped.as_ref(), texts)?;
@@ -98,7 +98,7 @@ impl<'a> FileReader<'a> {
     fn stream(&self) -> Option<Opened> {
         let opened = self.folder.stream_text(&self.input.path, &self.input.opening, STREAMING_THRESHOLD as u64)?;
         if self.hints.digests == Digests::Unseen {
-            opened.stamp.forgo();
+            opened.stamp.skip_digest();
         }
         Some(opened)
     }
@@ -154,7 +154,7 @@ impl<'a> FileReader<'a> {
         fill(&mut block)?;
         while !block.is_empty() && sheet.is_utf8() {
             let (parsed, filled) =
-                rayon::join(|| sheet.go_on(&block, |rows| table.read(rows, offset)), || fill(&mut next));
+                rayon::join(|| sheet.read_block(&block, |rows| table.read(rows, offset)), || fill(&mut next));
             parsed.and(filled)?;
             offset += block.len();
             std::mem::swap(&mut block, &mut next);

@@ -8,7 +8,7 @@ use saylau_sources::column_name::ColumnName;
 use saylau_sources::folder::Bytes;
 use saylau_sources::input::InputPath;
 use saylau_sources::opening::{self, Wanted};
-use saylau_sources::records::mend_line_ends;
+use saylau_sources::records::normalise_line_ends;
 use toml::Spanned;
 
 use super::columns;
@@ -85,7 +85,7 @@ fn read_prefix(name: &str, path: &InputPath, wanted: &Wanted, limit: u64) -> Opt
     let opened = path.stream(name, wanted).ok()?;
     let mut content = Vec::new();
     opened.text.take(limit).read_to_end(&mut content).ok()?;
-    mend_line_ends(&mut content);
+    normalise_line_ends(&mut content);
     // Drop the truncated last row.
     if u64::try_from(content.len()).is_ok_and(|length| length == limit) {
         content.truncate(content.iter().rposition(|byte| *byte == b'\n')? + 1);

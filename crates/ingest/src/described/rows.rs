@@ -243,7 +243,7 @@ impl<'a> TableReader<'a> {
         if !(description.merged.is_empty() && source.rules.merged.is_empty() && source.rules.skip.is_empty())
             || file.extra().corrects_cells
             || sheet.shares_first_line()
-            || !table.stand_for(sheet.content(), source.opening.delimiter)
+            || !table.can_replace(sheet.content(), source.opening.delimiter)
             || table.overlong().iter().any(|row| data.contains(row))
         {
             return false;

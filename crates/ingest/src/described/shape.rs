@@ -8,7 +8,7 @@ use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::Bytes;
 use saylau_sources::reshaped::{Reshaped, stacked, turned};
 use saylau_sources::sheet::{Shape, Sheet, one_line, text};
-use saylau_sources::width::refuse_columns;
+use saylau_sources::width::check_column_limits;
 
 /// Converts XML, stacked tables or a transposed table into a plain table. Returns `None` if the file already is one.
 pub(super) fn reshape(
@@ -33,7 +33,7 @@ pub(super) fn open<'b>(
     description: &Description,
     file: &ElectionFile,
 ) -> Result<Sheet<'b>, Error> {
-    let open = || Sheet::open_by(bytes, shape, &source.rules, file);
+    let open = || Sheet::open_with_rules(bytes, shape, &source.rules, file);
     if description.header.last == 0 {
         return open();
     }
@@ -63,7 +63,7 @@ fn build_headers(mut sheet: Sheet, description: &Description) -> Result<Vec<Stri
         if row.place.line >= lines.first {
             if as_found {
                 // With a wildcard, any column can become a choice, so limit the number of columns.
-                refuse_columns(path, row.cells.len(), row.place.end - row.place.start)?;
+                check_column_limits(path, row.cells.len(), row.place.end - row.place.start)?;
             }
             let clean = |cell: &str| cell.trim_start_matches('\u{feff}').trim().to_owned();
             rows.push(row.cells.iter().map(|cell| one_line(&clean(text(cell))).into_owned()).collect());

@@ -47,7 +47,7 @@ pub(super) fn build(
             ContestSelector::Columns(_) | ContestSelector::File => None,
         };
         let reader = UsageReader { scope, inputs, texts, source, description, figures, fixed_contest, bytes, sheet };
-        let group = SourceGroup::of(scope, source_index);
+        let group = SourceGroup::new(scope, source_index);
         let contests = groups.entry(group).or_insert_with(|| vec![Vec::new(); scope.settings.contests.len()]);
         reader.distribute(readers.len(), contests, &mut readings[figures.usage]);
         readers.push(reader);
@@ -179,7 +179,8 @@ impl UsageReader<'_> {
 
     /// Rejects one row and reports a finding for the contest and station in `place`.
     fn reject(&self, reading: &mut SourceRows, row: RowPlace, place: PlaceKey, reason: &Reason) {
-        let open = || Sheet::open_by(self.bytes?, self.source.shape(), &self.source.rules, self.scope.file).ok();
+        let open =
+            || Sheet::open_with_rules(self.bytes?, self.source.shape(), &self.source.rules, self.scope.file).ok();
         let location = if let Some(sheet) = self.sheet.get_or_init(|| open().map(Box::new)) {
             CellPlace::new(sheet, row, reason.column)
         } else {

@@ -4,7 +4,7 @@
 use saylau_i18n::message::Message;
 use saylau_manifest::{Assumption, ExtraSettings};
 use saylau_sources::folder::Folder;
-use saylau_sources::opening::{Unseen, is_workbook};
+use saylau_sources::opening::{HiddenContent, is_workbook};
 use saylau_tally::election::{Contest, ContestKind, Election, Round};
 use saylau_tally::expected::Expected;
 use saylau_tally::finding::{Code, Finding, Severity, Source};
@@ -55,7 +55,7 @@ pub(crate) fn workbook_warnings(folder: &Folder, source: &Source, premises: &Ext
     let sentence = |remark: Message| {
         Message::in_each_language(|language| format!("{}, {sheet}: {}.", source.path, remark.get(language)))
     };
-    Unseen::of(&path, &source.sha256, sheet)
+    HiddenContent::lookup(&path, &source.sha256, sheet)
         .remarks()
         .into_iter()
         .map(|remark| warning(check, &sentence(remark)))

@@ -62,7 +62,7 @@ pub(crate) fn add_columns(scope: &Scope, inputs: &Inputs, files: &[ReadFile], fi
         }
         let Some(findings) = by_file.get_mut(&inputs.files[usage.file].path) else { continue };
         // The file has already been parsed, so this should not fail. If it does, the finding is left without a cell.
-        let Ok(sheet) = Sheet::open_by(bytes, source.shape(), &source.rules, scope.file) else { continue };
+        let Ok(sheet) = Sheet::open_with_rules(bytes, source.shape(), &source.rules, scope.file) else { continue };
         let Ok(locator) = Locator::new(source, &sheet, scope.file) else { continue };
         let Ok(accounts) = account_columns(scope, description.accounts.as_ref(), &sheet) else { continue };
         let lines: BTreeSet<u64> = findings.iter().filter_map(|finding| Some(finding.place.as_ref()?.line)).collect();

@@ -44,7 +44,7 @@ pub(crate) fn findings(settings: &Settings, corrections: &[Correction]) -> Vec<F
 
 fn check_runoff_deadline(runoff: &Contest, first: Date, day: Date) -> Option<Finding> {
     let term = |matter| {
-        let term = answer(matter, &Facts::of([(Fact::VotingDay, first)])).ok()?;
+        let term = answer(matter, &Facts::from_days([(Fact::VotingDay, first)])).ok()?;
         Some((term.allowed?.last_day()?, term.citation.article.to_string()))
     };
     let (last, article) = match runoff.kind {

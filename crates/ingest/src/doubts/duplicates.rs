@@ -45,7 +45,7 @@ fn check_contest(scope: &Scope, inputs: &Inputs, contest: usize, entries: &[Stat
     };
     let sums = find_subtotals(&rows);
     let short_name = |row: usize| rows[row].count.station.as_str().rsplit('/').next().unwrap_or_default();
-    let numbering = LazyCell::new(|| Numbering::of((0..rows.len()).map(short_name)));
+    let numbering = LazyCell::new(|| Numbering::infer((0..rows.len()).map(short_name)));
     for (row, others) in &sums {
         // A row named like a numbered station is counted regardless of its figures, so only warn.
         let is_numbered = rows[*row].flags(scope, inputs).trusts_numbered_stations && numbering.has(short_name(*row));

@@ -7,7 +7,7 @@ pub(super) struct Numbering(Option<String>);
 
 impl Numbering {
     /// Infers the numbering of these labels.
-    pub(super) fn of<'l>(labels: impl Iterator<Item = &'l str>) -> Self {
+    pub(super) fn infer<'l>(labels: impl Iterator<Item = &'l str>) -> Self {
         let mut forms: BTreeMap<Option<String>, usize> = BTreeMap::new();
         labels.for_each(|label| *forms.entry(letters(label)).or_default() += 1);
         let all: usize = forms.values().sum();

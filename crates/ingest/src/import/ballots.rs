@@ -24,19 +24,19 @@ const FEW_VALUES: usize = 64;
 /// Reads all rows of `tables`. Returns the groups, which the engine counts too.
 pub(crate) fn read(tables: &mut [&mut Table], options: &Options, digests: Digests) -> Result<Grouped, Error> {
     let files = tables.iter().map(|table| ballot_file(table)).collect();
-    let grouped = Grouped::of(files, options, digests)?;
+    let grouped = Grouped::from_files(files, options, digests)?;
     let patterns: BTreeSet<_> = (0..tables.len()).flat_map(|input| &grouped.groups.summary(input).patterns).collect();
     for (input, table) in tables.iter_mut().enumerate() {
         let (groups, text) = grouped.groups.of(input);
         let coded = table.parse(&text[..])?;
         // A group whose cells are all omitted is an empty line, not a row.
         let mut index = 0;
-        let of_row = |row: usize| {
+        let rank_column = |row: usize| {
             let start = coded.starts().index_at(row);
             index += groups[index + 1..].iter().take_while(|group| group.start <= start).count();
             (groups[index].rows, groups[index].lowest)
         };
-        let (counts, lowest): (Vec<u64>, _) = (0..coded.len()).map(of_row).unzip();
+        let (counts, lowest): (Vec<u64>, _) = (0..coded.len()).map(rank_column).unzip();
         let grouping = &grouped.files[input].grouping;
         let apart: Vec<usize> = grouping.left_out.iter().copied().chain(grouping.number).collect();
         table.dropped.clear();

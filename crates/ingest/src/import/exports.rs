@@ -46,7 +46,7 @@ fn squeezed(header: &str) -> String {
 }
 
 /// Returns `true` if the first file is an export that cannot be opened as a table.
-pub(super) fn is_no_table(request: &Request) -> bool {
+pub(super) fn is_non_tabular(request: &Request) -> bool {
     let Some(path) = tables::paths(request).ok().and_then(|paths| Some(paths.into_iter().next()?.0)) else {
         return false;
     };
@@ -232,10 +232,10 @@ fn apply_options(
             export.roles.iter_mut().filter(|own| **own == Some(role) && role != Role::None).for_each(|own| *own = None);
             for column in columns {
                 let header = sums.headers.get(column).map_or("", String::as_str);
-                let is_beside =
+                let is_metadata_header =
                     role.is_place() || matches!(role, Role::Ballot | Role::Status | Role::Time | Role::None);
                 match sums.members.iter().position(|member| *member == column) {
-                    Some(member) if is_beside => export.roles[member] = Some(role),
+                    Some(member) if is_metadata_header => export.roles[member] = Some(role),
                     None if is_contest(header) => stated.push((role, header.to_owned())),
                     _ => {
                         return Err(msg!("export-column-role", option));

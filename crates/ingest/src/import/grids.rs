@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_sources::form::{Holds, Position, Question};
+use saylau_sources::form::{Position, Question, ValueKind};
 
 use super::cells::is_nothing;
 use super::headings::{self, Numbered};
@@ -77,7 +77,7 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Option<Ve
             let values = columns.iter().flat_map(|column| table.filled(*column));
             values.into_iter().any(|value| value.text.contains(*sign) && paper.line(&value.text).is_none())
         };
-        let mut question = Question { holds: Holds::Preferences, ..of_names(title, &columns) };
+        let mut question = Question { holds: ValueKind::Preferences, ..of_names(title, &columns) };
         if let [column] = columns[..] {
             question.title.clone_from(&table.headers[column]);
             question.order = [">", ";", ",", "|"].into_iter().find(has).map(str::to_owned);
@@ -87,8 +87,10 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Option<Ve
         }
         questions.push(question);
     }
-    let rank = ranks::of_row(table);
-    for (role, holds) in [(Role::Rank, Holds::Ranks), (Role::Score, Holds::Scores), (Role::Option, Holds::Marks)] {
+    let rank = ranks::rank_column(table);
+    for (role, holds) in
+        [(Role::Rank, ValueKind::Ranks), (Role::Score, ValueKind::Scores), (Role::Option, ValueKind::Marks)]
+    {
         let columns: Vec<usize> = table.columns(role).into_iter().filter(|column| Some(*column) != rank).collect();
         for (title, columns) in by_title(table, &columns) {
             let mut question =
@@ -96,7 +98,7 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Option<Ve
             for name in &mut question.candidates {
                 *name = headings::split(name).map_or(name.as_str(), |(_, name)| name).to_owned();
             }
-            if holds != Holds::Marks {
+            if holds != ValueKind::Marks {
                 read_numbers(&mut question, &columns, table, request, paper);
             }
             questions.push(question);
@@ -114,7 +116,7 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Option<Ve
             }
     });
     let groups: Groups = boxes.chain(series).collect();
-    let is_plain = questions.iter().all(|question| question.holds == Holds::Marks && question.title.is_empty());
+    let is_plain = questions.iter().all(|question| question.holds == ValueKind::Marks && question.title.is_empty());
     if is_plain && groups.is_empty() && rank.is_none() && table.form.is_none() {
         return None;
     }
@@ -153,10 +155,10 @@ fn read_numbers(question: &mut Question, columns: &[usize], table: &Table, reque
             _ if paper.is_invalid(&cell) => question.invalid.push(cell.to_string()),
             Some(number) => question.same.extend((number != cell).then(|| (cell.to_string(), number))),
             // -1 means unranked, but may also be a negative score.
-            None if question.holds == Holds::Scores && meant.contains(char::is_numeric) => {}
+            None if question.holds == ValueKind::Scores && meant.contains(char::is_numeric) => {}
             None if is_nothing(meant) || ranks::is_unranked(meant) => question.blank.push(cell.to_string()),
             None => {}
         }
     }
-    question.from_zero = question.holds != Holds::Scores && ranks::begin_at_zero(table, columns, question, request);
+    question.from_zero = question.holds != ValueKind::Scores && ranks::begin_at_zero(table, columns, question, request);
 }

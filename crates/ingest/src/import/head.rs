@@ -7,10 +7,10 @@ use std::ops::RangeInclusive;
 use saylau_i18n::message::{Message, msg};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::input::InputPath;
-use saylau_sources::opening::{Encoding, Opened, Unseen, Wanted, explain, is_workbook};
-use saylau_sources::records::{Record, Records, mend_line_ends};
+use saylau_sources::opening::{Encoding, HiddenContent, Opened, Wanted, explain, is_workbook};
+use saylau_sources::records::{Record, Records, normalise_line_ends};
 use saylau_sources::sheet::{BYTE_ORDER_MARK, one_line};
-use saylau_sources::width::{LONGEST_HEADER, refuse_wide};
+use saylau_sources::width::{MAX_HEADER_BYTES, check_width};
 use saylau_tally::finding::ReadAs;
 
 use super::cells::{figure, is_numeric};
@@ -64,7 +64,7 @@ pub(crate) struct Head {
     /// Whether the text was detected as windows-1251.
     pub may_be_kazakh: bool,
     /// The hidden content of a sheet.
-    pub unseen: Unseen,
+    pub unseen: HiddenContent,
     /// The first lines of the text, without a byte order mark.
     pub text: Vec<u8>,
     pub has_byte_order_mark: bool,
@@ -100,21 +100,22 @@ impl Head {
         let file = path.display().to_string();
         let Opened { text: mut stream, read_as, stamp } = path.stream(&file, wanted)?;
         let (mut text, mut is_whole) = (Vec::new(), false);
-        while !is_whole && !text.contains(&b'\n') && text.len() <= LONGEST_HEADER {
+        while !is_whole && !text.contains(&b'\n') && text.len() <= MAX_HEADER_BYTES {
             let read =
                 (&mut stream).take(SAMPLE_BYTES).read_to_end(&mut text).map_err(|error| explain(&file, error))?;
             is_whole = (read as u64) < SAMPLE_BYTES;
         }
-        refuse_wide(&file, &text)?;
+        check_width(&file, &text)?;
         let has_byte_order_mark = text.starts_with(BYTE_ORDER_MARK);
         text.drain(..if has_byte_order_mark { BYTE_ORDER_MARK.len() } else { 0 });
         let line_end = if text.contains(&b'\n') { b'\n' } else { b'\r' };
-        mend_line_ends(&mut text);
+        normalise_line_ends(&mut text);
         text.truncate(memchr::memrchr(b'\n', &text).filter(|_| !is_whole).map_or(text.len(), |end| end + 1));
 
         let sheet =
             read_as.as_ref().filter(|read_as| is_workbook(Some(read_as))).and_then(|read_as| read_as.part.as_deref());
-        let unseen = sheet.and_then(|sheet| Some(Unseen::of(path, &stamp.take()?.sha256, sheet))).unwrap_or_default();
+        let unseen =
+            sheet.and_then(|sheet| Some(HiddenContent::lookup(path, &stamp.take()?.sha256, sheet))).unwrap_or_default();
         let is_converted =
             sheet.is_some() || read_as.as_ref().and_then(|read_as| read_as.container.as_deref()) == Some("jsonl");
         let delimiter = if is_converted { wanted.delimiter } else { delimiter.unwrap_or_else(|| separator(&text)) };

@@ -185,7 +185,7 @@ impl Described {
 
 fn open(request: &Request) -> Result<Input, ImportError> {
     let mut described = profiles::describe(request)?;
-    if described.is_none() && exports::is_no_table(request) {
+    if described.is_none() && exports::is_non_tabular(request) {
         described = exports::describe(request)?;
     }
     let tables = if described.is_none() { tables::open(request)? } else { Vec::new() };
@@ -221,7 +221,7 @@ pub(crate) fn import_with(
         forms::check(table, request, &mut asker);
         ranks::check(table, &mut asker);
     }
-    let rows = checks::rows::Context::of_request(request);
+    let rows = checks::rows::Context::from_request(request);
     for table in &tables {
         checks::rows::check(table, &rows, &mut asker);
     }

@@ -16,7 +16,7 @@ use super::{Answer, Argument, ByProfile, Described, ImportError, Question, Readi
 use crate::Loaded;
 use crate::checks::Check;
 use crate::described::matching_profiles;
-use crate::load::load_inputs_by_profile;
+use crate::load::load_by_profile;
 use saylau_tally::Kind;
 
 macro_rules! shipped {
@@ -61,7 +61,7 @@ impl Profile {
     }
 
     fn count(&self, files: &[(InputPath, String)], request: &Request) -> Result<Loaded, Error> {
-        load_inputs_by_profile((&self.name, self.text.as_bytes()), files, &request.options)
+        load_by_profile((&self.name, self.text.as_bytes()), files, &request.options)
     }
 }
 

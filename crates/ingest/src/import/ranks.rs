@@ -1,7 +1,7 @@
 //! Finds the columns of ranked ballots, and asks where numbers may be ranks or points.
 
 use saylau_i18n::message::{Message, msg};
-use saylau_sources::form::{Holds, Question};
+use saylau_sources::form::{Question, ValueKind};
 use saylau_tally::count::Account;
 
 use super::cells::{figure, is_nothing};
@@ -31,7 +31,7 @@ pub(crate) fn columns(table: &Table) -> Vec<usize> {
 }
 
 /// Returns the column with the rank of the choice in each row, if a ballot has a row for each rank.
-pub(crate) fn of_row(table: &Table) -> Option<usize> {
+pub(crate) fn rank_column(table: &Table) -> Option<usize> {
     match table.columns(Role::Rank)[..] {
         [column] if table.has(Role::Choice) => Some(column),
         _ => None,
@@ -210,7 +210,7 @@ fn numbers(table: &Table, row: usize, columns: &[usize], question: &Question) ->
 pub(super) fn most_points(part: &Part) -> Option<u64> {
     let (question, columns) = (&part.vote.question, part.vote.columns());
     let points = |row: usize| numbers(part.table, row, &columns, question).into_iter().fold(0, u64::saturating_add);
-    (question.holds == Holds::Scores).then(|| part.rows.iter().map(points).fold(1, u64::max))
+    (question.holds == ValueKind::Scores).then(|| part.rows.iter().map(points).fold(1, u64::max))
 }
 
 /// Returns how many ballots have numbers in `columns` that satisfy `test`, and how many have any.
@@ -244,7 +244,7 @@ pub(crate) fn check(table: &Table, asker: &mut Asker) {
             };
             let text = msg!("ask-ballot-id-column");
             asker.ask(Check::Reading, place(), text, table.open_columns().into_iter().take(4).map(answer));
-        } else if question.holds == Holds::Ranks || question.rank.is_some() {
+        } else if question.holds == ValueKind::Ranks || question.rank.is_some() {
             let (with_zero, all) = count(&|numbers| has_once(numbers, 0));
             let (odd, _) = count(&|numbers| {
                 numbers.iter().any(|number| *number > 0) && !has_once(numbers, u64::from(!question.from_zero))
@@ -262,7 +262,7 @@ pub(crate) fn check(table: &Table, asker: &mut Asker) {
                 let text = msg!("ask-irregular-ranks", odd, all);
                 asker.doubt(Check::Reading, place(), text, answers, "ranks", msg!("choice-are-ranks"));
             }
-        } else if let (Holds::Scores, Some(weight)) = (question.holds, table.column(Role::Weight)) {
+        } else if let (ValueKind::Scores, Some(weight)) = (question.holds, table.column(Role::Weight)) {
             let is_spread = |row: usize| {
                 let points: u64 =
                     numbers(table, row, &columns, question).iter().fold(0, |sum, points| sum.saturating_add(*points));

@@ -3,7 +3,7 @@
 use saylau_i18n::message::msg;
 use saylau_sources::input::InputPath;
 use saylau_sources::opening::{Wanted, read_whole};
-use saylau_sources::records::mend_line_ends;
+use saylau_sources::records::normalise_line_ends;
 
 use super::head::{self, Head, parse_rows};
 use super::{Answer, ImportError, Question};
@@ -32,7 +32,7 @@ pub fn side_table(path: &InputPath, encoding: Option<&str>) -> Result<SideTable,
     let wanted = Wanted { encoding: encoding.map(head::encoding).transpose()?, guesses: true, ..Wanted::default() };
     let head = Head::open(path, &wanted, None, None)?;
     let mut text = read_whole(&head.name, head.stream()?.text, &wanted)?;
-    mend_line_ends(&mut text);
+    normalise_line_ends(&mut text);
     files::check_text(&head, &text)?;
     if let Some(question) = files::struck(&head, |_, _| true) {
         return Err(question.into());

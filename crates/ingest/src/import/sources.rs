@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_manifest::manifest::{
-    Answers, Cells, Choice, ColumnName, DelimiterFormat, DescribedFormat, EmptyVotes, FileCell, Holds, Keep, Lines,
-    MarkCells, Marked, NoChoice, NumbersFormat, OneOrMany, Position, Purpose, RulesFormat, SkipFormat, SourceFormat,
-    Spanned, Spellings, VersionsFormat, WithoutContest, unspanned,
+    Answers, Cells, Choice, ColumnName, DelimiterFormat, DescribedFormat, EmptyVotes, FileCell, Keep, Lines, MarkCells,
+    Marked, NoChoice, NumbersFormat, OneOrMany, Position, Purpose, RulesFormat, SkipFormat, SourceFormat, Spanned,
+    Spellings, ValueKind, VersionsFormat, WithoutContest, unspanned,
 };
 use saylau_sources::row_rules::Numbers;
 use saylau_tally::count::Account;
@@ -156,10 +156,10 @@ impl Source<'_> {
         let are_options = self.part.labels.values().all(|(meaning, _)| matches!(meaning, Meaning::Option(_)));
         match (table.shape, question.holds, &question.columns[..]) {
             (Some(Shape::Long | Shape::Wide), ..) => SourceFormat::Described(Box::new(unspanned(self.totals()))),
-            (_, Holds::Names, [_]) if !needs_form && (has_one_vote || question.separator.is_none()) => {
+            (_, ValueKind::Names, [_]) if !needs_form && (has_one_vote || question.separator.is_none()) => {
                 SourceFormat::Choice(Box::new(unspanned(self.choice())))
             }
-            (_, Holds::Marks, _) if !needs_form && are_options => {
+            (_, ValueKind::Marks, _) if !needs_form && are_options => {
                 SourceFormat::Marks(Box::new(unspanned(self.marks())))
             }
             _ => SourceFormat::Form(Box::new(unspanned(self.form()))),
@@ -173,7 +173,7 @@ impl Source<'_> {
         let is_named = self.part.table.has(Role::Ballot) || self.part.table.has(Role::Voter);
         is_named
             && (question.rank.is_some()
-                || (has_several && question.holds == Holds::Names && question.columns.len() == 1))
+                || (has_several && question.holds == ValueKind::Names && question.columns.len() == 1))
     }
 
     /// Returns the cells of the rows that are not counted at all, and those that select the rows of this part.
@@ -296,7 +296,7 @@ impl Source<'_> {
         question.invalid.extend(self.labels_of(&Meaning::Account(Account::Invalid)));
         question.overvoted.extend(self.labels_of(&Meaning::Account(Account::Overvoted)));
         question.absent.extend(self.labels_of(&Meaning::Absent));
-        if question.holds == Holds::Marks {
+        if question.holds == ValueKind::Marks {
             let cells = [(true, "1"), (false, "0")].into_iter().flat_map(|(is_marked, number)| {
                 self.mark_cells(is_marked).into_iter().map(move |cell| (cell, number.to_owned()))
             });

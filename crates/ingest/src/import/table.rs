@@ -13,7 +13,7 @@ use saylau_sources::column_name::FileCell;
 use saylau_sources::error::Error;
 use saylau_sources::form::Marker;
 use saylau_sources::opening::{Opened, explain};
-use saylau_sources::records::{Record, Records, mend_line_ends};
+use saylau_sources::records::{Record, Records, normalise_line_ends};
 use saylau_sources::row_rules::Numbers;
 
 use super::cells::{is_nothing, is_numeric};
@@ -144,7 +144,7 @@ impl Table {
         }
         let Opened { text, read_as, stamp } = self.head.stream()?;
         if digests == Digests::Unseen {
-            stamp.forgo();
+            stamp.skip_digest();
         }
         let rows = self.parse(text)?;
         self.set_rows(Rows::new(&rows, self.head.data.0));
@@ -430,12 +430,12 @@ impl Table {
     pub(crate) fn scan<T: Default + Send>(&self, visit: impl Fn(&mut T, &Record, u64) + Sync) -> Result<Vec<T>, Error> {
         let (Head { name, path, opening, data, .. }, failure) = (&self.head, Mutex::new(None));
         let opened = path.stream(name, opening)?;
-        opened.stamp.forgo();
+        opened.stamp.skip_digest();
         let (mut blocks, mut line) = (Blocks::new(opened.text, opening.delimiter), 1);
         let read = || {
             let mut block = Vec::new();
             *failure.lock().unwrap_or_else(PoisonError::into_inner) = blocks.read(&mut block, BLOCK_BYTES).err();
-            mend_line_ends(&mut block);
+            normalise_line_ends(&mut block);
             let first = line;
             line += memchr::memchr_iter(b'\n', &block).count() as u64;
             (!block.is_empty()).then_some((first, block))

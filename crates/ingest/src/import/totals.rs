@@ -4,7 +4,7 @@ use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
 use saylau_sources::folder::Bytes;
 use saylau_sources::opening::read_whole;
-use saylau_sources::records::mend_line_ends;
+use saylau_sources::records::normalise_line_ends;
 use saylau_sources::reshaped;
 use saylau_tally::count::Account;
 
@@ -20,7 +20,7 @@ use crate::checks::{Asker, Check, columns};
 pub(crate) fn turned(table: &Table, stations: &[usize]) -> Result<Table, Error> {
     let head = &table.head;
     let mut content = read_whole(&head.name, head.stream()?.text, &head.opening)?;
-    mend_line_ends(&mut content);
+    normalise_line_ends(&mut content);
     let bytes = Bytes { path: head.name.clone(), content, ..Bytes::default() };
     let text = reshaped::turned(&bytes, head.opening.delimiter)?.bytes.content;
     let choice = table.column(Role::Choice).or(table.column(Role::Party)).unwrap_or(0) as u64 + 1;

@@ -2,7 +2,7 @@
 
 use rustc_hash::FxHashMap;
 use saylau_sources::coded::Ints;
-use saylau_sources::form::{Holds, Position, Question};
+use saylau_sources::form::{Position, Question, ValueKind};
 use saylau_tally::election::Role as OptionRole;
 
 use super::cells::{figure, is_nothing, mark};
@@ -86,7 +86,7 @@ impl Vote {
                 Some(Shape::Wide) if is_nothing(cell) => Vec::new(),
                 // The engine reports non-numeric cells.
                 Some(Shape::Wide) => vec![(index, table.numbers.whole_number(cell.as_bytes()).unwrap_or(0))],
-                _ if question.holds == Holds::Marks => vec![(index, u64::from(mark(cell) == Some(true)))],
+                _ if question.holds == ValueKind::Marks => vec![(index, u64::from(mark(cell) == Some(true)))],
                 _ if question.holds.is_by_candidate() => {
                     vec![(
                         index,
@@ -144,7 +144,7 @@ fn positions(columns: &[usize]) -> Vec<Position> {
 }
 
 /// Returns a question whose `columns` each belong to the candidate in their header.
-pub(crate) fn by_candidate(table: &Table, columns: &[usize], holds: Holds) -> Question {
+pub(crate) fn by_candidate(table: &Table, columns: &[usize], holds: ValueKind) -> Question {
     let name = |column: &usize| {
         Some(table.headers[*column].clone()).filter(|name| !name.is_empty()).unwrap_or_else(|| (column + 1).to_string())
     };
@@ -166,7 +166,7 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Vec<Vote>
     }
     match table.shape {
         None => return Vec::new(),
-        Some(Shape::Wide) => return only(by_candidate(table, &options, Holds::Marks)),
+        Some(Shape::Wide) => return only(by_candidate(table, &options, ValueKind::Marks)),
         Some(Shape::Long) => return only(of_names(&choices)),
         Some(Shape::Ballots) => {}
     }
@@ -174,7 +174,7 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Vec<Vote>
         return votes;
     }
     if !options.is_empty() {
-        return only(by_candidate(table, &options, Holds::Marks));
+        return only(by_candidate(table, &options, ValueKind::Marks));
     }
     // Next to a candidate, a party is a second vote only if the law has one and it is not implied by the first.
     let is_own_vote = |party: &usize| {

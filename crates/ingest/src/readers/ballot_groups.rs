@@ -15,7 +15,7 @@ use saylau_sources::ballots::groups::{Group, Grouping, Picked};
 use saylau_sources::error::Error;
 use saylau_sources::folder::{Bytes, Folder, ReadFile};
 use saylau_sources::opening::explain;
-use saylau_sources::row_rules::{Cells, Fits};
+use saylau_sources::row_rules::{CellMatcher, Cells};
 use saylau_sources::sheet::Sheet;
 
 use crate::Options;
@@ -73,7 +73,7 @@ pub(crate) fn count(
     let (grouped, found) = if let Some(existing) = existing.zip(found.into_iter().collect::<Option<Vec<_>>>()) {
         existing
     } else {
-        regrouped = Grouped::of(files, options, hints.digests_for(inputs))?;
+        regrouped = Grouped::from_files(files, options, hints.digests_for(inputs))?;
         (&regrouped, (0..all.len()).collect())
     };
     let used: Vec<GroupedFile> = all.into_iter().zip(found).map(|(uses, input)| GroupedFile { uses, input }).collect();
@@ -100,8 +100,8 @@ fn with_content(head: &Bytes, content: Vec<u8>) -> Bytes {
 
 /// Opens a file's first bytes as a sheet. Without a header, the first row is read to learn the column count.
 fn open<'h>(scope: &Scope, source: &SourceSettings, head: &'h Bytes) -> Result<Sheet<'h>, Error> {
-    let mut sheet =
-        Sheet::open_by(head, source.shape(), &source.rules, scope.file)?.with_min_cells(source.ballots.min_cells);
+    let mut sheet = Sheet::open_with_rules(head, source.shape(), &source.rules, scope.file)?
+        .with_min_cells(source.ballots.min_cells);
     if source.header_rows == 0 {
         sheet.next_row()?;
     }
@@ -136,9 +136,11 @@ fn grouping<'s>(
         needed.extend(Selection::new(scope, source, &sheet, &mut SourceRows::default())?.columns());
         for rule in &source.rules.skip {
             let has_digit = |text: &String| text.contains(|letter: char| letter.is_ascii_digit());
-            let is_word = matches!(&rule.fits, Fits::Equals(texts) | Fits::EqualsInOneLine(texts) if !texts.iter().any(has_digit));
+            let is_word = matches!(&rule.fits, CellMatcher::Equals(texts) | CellMatcher::EqualsInOneLine(texts) if !texts.iter().any(has_digit));
             match column(&rule.column)? {
-                index if Some(index) == number && (is_word || rule.fits == Fits::Empty) => keeps_words |= is_word,
+                index if Some(index) == number && (is_word || rule.fits == CellMatcher::Empty) => {
+                    keeps_words |= is_word
+                }
                 index => drop(needed.insert(index)),
             }
         }

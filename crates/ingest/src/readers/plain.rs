@@ -28,7 +28,7 @@ pub(super) fn is_plain(scope: &Scope, source: &SourceSettings) -> bool {
     !(ballots.trim || ballots.number_optional || source.skips_other_contests)
         && (source.region.is_none() && source.constituency.is_none() && ballots.min_cells.is_none())
         && (source.only.is_empty() && source.station_else.is_empty())
-        && (ballots.places.is_empty() && ballots.within.is_empty() && source.rules.are_plain())
+        && (ballots.places.is_empty() && ballots.within.is_empty() && source.rules.is_verbatim())
         && columns.len() < 2
         && !source.station.iter().chain(columns).any(|column| matches!(column.get_ref(), ColumnName::File(_)))
         && marks.separator.as_ref().is_none_or(|separator| separator.len() == 1)

@@ -40,7 +40,7 @@ impl Unpacked {
         let open = move || -> io::Result<Box<dyn Read + Send>> {
             let opened = path.stream_to_count(&name, &wanted).map_err(io::Error::other)?;
             if digests == Digests::Unseen {
-                opened.stamp.forgo();
+                opened.stamp.skip_digest();
             }
             // Keep the stamp from the first pass, which reads the whole file and so has the digest. A second pass reads
             // only a few rows.

@@ -8,7 +8,7 @@ use saylau_tally::mapping::{Column, Layout};
 use saylau_tally::relations::are_all_votes;
 use saylau_tally::text::Id;
 
-use crate::cvr::words::names_a_thing;
+use crate::cvr::words::is_identifier_header;
 use crate::inputs::Inputs;
 use crate::readers::source_rows::SourceRows;
 use crate::readers::terms::has_only_election_terms;
@@ -130,7 +130,7 @@ impl UnusedTracker {
         let all_accounted = self.all_accounted;
         let numbers = self.columns.into_iter().filter(|column| column.numbers * 2 > column.filled);
         let named = numbers.map(|column| (sheet.column_name(column.position), column));
-        let unused = named.filter(|(name, _)| !names_a_thing(name)).map(|(name, column)| {
+        let unused = named.filter(|(name, _)| !is_identifier_header(name)).map(|(name, column)| {
             let in_order = column.numbers >= MIN_SORTED_NUMBERS && column.in_order.contains(&true);
             let cannot_be_votes = all_accounted || in_order || column.is_sum || has_only_election_terms(&name);
             ((column.position, name), (!cannot_be_votes).then_some(column.votes))

@@ -60,7 +60,7 @@ pub(super) fn time(answer: &Answer, words: &Words) -> String {
 
 /// Formats the ends of a range. Times are included unless it spans whole days.
 fn edges(range: Range, words: &Words) -> (Option<String>, Option<String>) {
-    let whole_days = range.is_of_whole_days();
+    let whole_days = range.spans_whole_days();
     let edge = |moment: jiff::civil::DateTime| {
         let day = numbers::date(moment.date(), words.language());
         if whole_days { day } else { format!("{day}, {}", moment.strftime("%H:%M")) }
@@ -100,7 +100,7 @@ mod tests {
 
     #[test]
     fn answer_shows_verdict_period_and_articles() {
-        let facts = Facts::of([(Fact::MajilisTermBegan, date(1999, 12, 1))]);
+        let facts = Facts::from_days([(Fact::MajilisTermBegan, date(1999, 12, 1))]);
         let text = asked(Matter::MajilisElection, &facts, date(2004, 9, 19), Language::English);
         assert_eq!(
             text,
@@ -125,7 +125,7 @@ mod tests {
 
     #[test]
     fn time_of_day_is_shown_if_relevant() {
-        let facts = Facts::of([(Fact::VotingDay, date(2004, 9, 19))]);
+        let facts = Facts::from_days([(Fact::VotingDay, date(2004, 9, 19))]);
         let text = asked(Matter::StationCount, &facts, date(2004, 9, 20), Language::Russian);
         assert!(text.contains("19 сентября 2004 года, 20:00"), "{text}");
         assert!(text.contains("20 сентября 2004 года, 08:00"), "{text}");

@@ -51,7 +51,7 @@ pub fn render_vote(
     put_facts(&mut text, &decision.steps, facts, &words);
     text.push('\n');
     for finding in findings.iter().chain(&decision.findings) {
-        put(&mut text, 0, &said_finding(finding, &words));
+        put(&mut text, 0, &format_finding(finding, &words));
         let row = set_aside.iter().find(|row| {
             finding.place.as_ref().is_some_and(|place| row.place.line == place.line && row.place.file == place.file)
         });
@@ -175,7 +175,7 @@ fn put_facts<'s>(text: &mut String, steps: impl IntoIterator<Item = &'s Step>, p
 pub fn outcome(decision: &Decision, words: &Words) -> String {
     let outcome = words.plain(&format!("word-vote-{}", decision.outcome.name()));
     let line = words.say("vote-outcome-line", &Values::default().text("outcome", outcome));
-    decision.consequence.as_ref().map_or(line.clone(), |step| format!("{line}. {}", said(step, words)))
+    decision.consequence.as_ref().map_or(line.clone(), |step| format!("{line}. {}", format_message(step, words)))
 }
 
 /// Renders the notice that an unresolved vote was not written, with the remedy.
@@ -204,20 +204,20 @@ pub fn render_case(title: Option<&Text>, account: &Account, language: Language) 
         put(&mut text, 0, &words.plain("case-ended"));
     }
     if let Some(question) = &account.open_question {
-        said_step(&mut text, 0, '!', question, &words);
+        format_step(&mut text, 0, '!', question, &words);
     } else if let Some(due) = &account.due {
         let values = Values::default().text("last", numbers::date(due.last_day, language));
-        let said = match &due.lapse {
+        let format_message = match &due.lapse {
             None => words.say("case-due", &values),
             Some(lapse) => words.say("case-due-then", &values.text("lapse", self::state(lapse, &words))),
         };
-        put(&mut text, 0, &format!("{said} [{}]", citation::format(&due.citation, &words)));
+        put(&mut text, 0, &format!("{format_message} [{}]", citation::format(&due.citation, &words)));
     }
     if !account.next.is_empty() {
         put(&mut text, 0, &words.plain("case-next"));
     }
     for next in &account.next {
-        put(&mut text, 1, &format!("- {}", said_next(next, &words)));
+        put(&mut text, 1, &format!("- {}", format_next(next, &words)));
     }
     text
 }
@@ -227,7 +227,7 @@ fn happened(text: &mut String, entry: &Entry, words: &Words) {
         .text("moment", moment(entry.at, words.language()))
         .text("from", state(&entry.from, words))
         .text("to", state(&entry.to, words));
-    let said = match &entry.event {
+    let format_message = match &entry.event {
         None => words.say("case-lapse", &values),
         Some(name) => {
             let key = match (entry.refused, entry.open) {
@@ -240,14 +240,14 @@ fn happened(text: &mut String, entry: &Entry, words: &Words) {
     };
     let by = entry.steps.iter().find(|step| step.key == "event-happened");
     let by = by.map_or_default(|step| format!(" [{}]", citation::format(&step.citation, words)));
-    put(text, 0, &format!("{said}{by}"));
+    put(text, 0, &format!("{format_message}{by}"));
     if let Some(decision) = &entry.decision {
         vote(text, 1, decision, words);
     }
     // A vote renders its own steps, and the previous line shows the resulting state.
     let told = |step: &&Step| entry.decision.as_ref().is_some_and(|vote| vote.reasons.contains(step));
     for step in entry.steps.iter().filter(|step| !told(step) && step.key != "event-happened") {
-        said_step(text, 1, if entry.refused || entry.open { '!' } else { '·' }, step, words);
+        format_step(text, 1, if entry.refused || entry.open { '!' } else { '·' }, step, words);
     }
     put_facts(text, &entry.steps, FactsIn::Event, words);
 }
@@ -258,17 +258,17 @@ fn vote(text: &mut String, indent: usize, decision: &Decision, words: &Words) {
         put(text, indent, &figures(body, words));
     }
     for step in decision.steps.iter().filter(|step| step.key != "vote-outcome") {
-        said_step(text, indent, '·', step, words);
+        format_step(text, indent, '·', step, words);
     }
     if !matches!(decision.outcome, VoteOutcome::Adopted | VoteOutcome::Quorate) && !decision.reasons.is_empty() {
         put(text, indent, &words.plain("vote-reasons"));
         for reason in &decision.reasons {
-            let said = said(reason, words);
-            put(text, indent, &format!("- {said}"));
+            let format_message = format_message(reason, words);
+            put(text, indent, &format!("- {format_message}"));
         }
     }
     for flag in &decision.flags {
-        said_step(text, indent, '!', flag, words);
+        format_step(text, indent, '!', flag, words);
     }
 }
 
@@ -291,21 +291,21 @@ fn figures(body: &BodyDecision, words: &Words) -> String {
 }
 
 /// Formats a step with its provision, and its arithmetic on a separate line.
-fn said_step(text: &mut String, indent: usize, mark: char, step: &Step, words: &Words) {
-    put(text, indent, &format!("{mark} {}", said(step, words)));
+fn format_step(text: &mut String, indent: usize, mark: char, step: &Step, words: &Words) {
+    put(text, indent, &format!("{mark} {}", format_message(step, words)));
     if let Some(comparison) = &step.comparison {
         let (verdict, sum) = (wording::verdict(comparison, words), wording::arithmetic(comparison, words));
         put(text, indent + 2, &format!("{verdict}: {sum}"));
     }
 }
 
-fn said(step: &Step, words: &Words) -> String {
+fn format_message(step: &Step, words: &Words) -> String {
     format!("{} [{}]", sentence(step, words), citation::format(&step.citation, words))
 }
 
-fn said_finding(finding: &Finding, words: &Words) -> String {
+fn format_finding(finding: &Finding, words: &Words) -> String {
     let values = Values::of(&finding.values, words, ToString::to_string);
-    let said = words.say(&format!("finding-{}", finding.code), &values);
+    let format_message = words.say(&format!("finding-{}", finding.code), &values);
     let severity = match finding.severity {
         Severity::Blocking => "severity-blocking",
         Severity::Warning => "severity-warning",
@@ -315,12 +315,12 @@ fn said_finding(finding: &Finding, words: &Words) -> String {
         let column = place.column.map_or_default(|column| format!(":{column}"));
         format!("{}:{}{column}: ", place.file, place.line)
     });
-    format!("{}{}: {said}", place.unwrap_or_default(), words.plain(severity))
+    format!("{}{}: {format_message}", place.unwrap_or_default(), words.plain(severity))
 }
 
-fn said_next(next: &Next, words: &Words) -> String {
+fn format_next(next: &Next, words: &Words) -> String {
     let values = Values::default().text("event", event(&next.event, words)).text("to", state(&next.to, words));
-    let said = match &next.otherwise {
+    let format_message = match &next.otherwise {
         None => words.say("case-next-event", &values),
         Some(otherwise) => words.say("case-next-vote", &values.text("otherwise", state(otherwise, words))),
     };
@@ -328,7 +328,7 @@ fn said_next(next: &Next, words: &Words) -> String {
         let values = Values::default().text("moment", moment(after, words.language()));
         format!("; {}", words.say("case-next-after", &values))
     });
-    format!("{said}{} [{}]", after.unwrap_or_default(), citation::format(&next.citation, words))
+    format!("{format_message}{} [{}]", after.unwrap_or_default(), citation::format(&next.citation, words))
 }
 
 fn state(name: &str, words: &Words) -> String {
@@ -366,8 +366,8 @@ mod tests {
             for (key, values) in &keys {
                 let values = values.iter().fold(Values::default(), |all, name| all.text(name, "§"));
                 let key = format!("step-{key}");
-                let said = words.say(&key, &values);
-                assert!(words.has(&key) && !said.contains("{$"), "{language:?} {key}: {said}");
+                let format_message = words.say(&key, &values);
+                assert!(words.has(&key) && !format_message.contains("{$"), "{language:?} {key}: {format_message}");
             }
         }
     }

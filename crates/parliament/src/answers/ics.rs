@@ -22,7 +22,7 @@ pub fn calendar_ics(answers: &[Answer], language: Language) -> String {
     line(&mut text, "CALSCALE:GREGORIAN");
     for answer in answers.iter().filter(|answer| answer.not_applicable.is_none()) {
         let Some(range) = answer.allowed else { continue };
-        let whole_days = range.is_of_whole_days();
+        let whole_days = range.spans_whole_days();
         match (range.first, range.last) {
             (Some(first), Some(last)) if whole_days && first.date() == last.date() => {
                 event(&mut text, answer, Edge { name: "day", label: None, at: first, whole_days }, &words);
@@ -133,7 +133,7 @@ mod tests {
 
     #[test]
     fn single_day_is_all_day_event() {
-        let facts = Facts::of([(Fact::PresidentElected, date(2005, 12, 4))]).never(Fact::CouncilAppeal);
+        let facts = Facts::from_days([(Fact::PresidentElected, date(2005, 12, 4))]).never(Fact::CouncilAppeal);
         let lines = unfolded(&file(Matter::PresidentOath, &facts, Language::English));
         assert_eq!(lines.iter().filter(|line| *line == "BEGIN:VEVENT").count(), 1);
         for line in [
@@ -149,7 +149,7 @@ mod tests {
 
     #[test]
     fn term_from_event_exports_only_last_day() {
-        let facts = Facts::of([(Fact::VotingDay, date(2004, 9, 19))]);
+        let facts = Facts::from_days([(Fact::VotingDay, date(2004, 9, 19))]);
         let lines = unfolded(&file(Matter::MajilisResult, &facts, Language::English));
         let starts: Vec<_> = lines.iter().filter(|line| line.starts_with("DTSTART")).collect();
         assert_eq!(starts, ["DTSTART;VALUE=DATE:20040926"]);
@@ -157,7 +157,7 @@ mod tests {
 
     #[test]
     fn period_in_hours_exports_two_timed_events() {
-        let facts = Facts::of([(Fact::VotingDay, date(2004, 9, 19))]);
+        let facts = Facts::from_days([(Fact::VotingDay, date(2004, 9, 19))]);
         let lines = unfolded(&file(Matter::StationCount, &facts, Language::English));
         assert!(lines.contains(&"DTSTART:20040919T200000".to_owned()), "{lines:#?}");
         assert!(lines.contains(&"DTSTART:20040920T080000".to_owned()), "{lines:#?}");
@@ -165,7 +165,7 @@ mod tests {
 
     #[test]
     fn lines_are_folded_and_end_with_crlf() {
-        let facts = Facts::of([(Fact::MajilisTermBegan, date(1999, 12, 1))]);
+        let facts = Facts::from_days([(Fact::MajilisTermBegan, date(1999, 12, 1))]);
         for language in Language::ALL {
             let file = file(Matter::MajilisElection, &facts, language);
             assert!(file.split_terminator("\r\n").all(|line| line.len() <= 75 && !line.contains(['\r', '\n'])));

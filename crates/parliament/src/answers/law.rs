@@ -62,7 +62,7 @@ fn rule(text: &mut String, row: &Row, view: LawView, words: &Words) {
         );
         if view.sources || parameter.sure != Evidence::Text {
             said.push_str("\n      ");
-            said.push_str(&sureness(parameter, words));
+            said.push_str(&format_evidence(parameter, words));
         }
         said
     };
@@ -109,7 +109,7 @@ pub fn render_edition(edition: &Edition, language: Language) -> String {
         let named = words.plain(&format!("parameter-{}", parameter.key));
         put(&mut text, &format!("  {named}: {}", wording::parameter(parameter, &words)));
         put(&mut text, &format!("  {}", since(parameter, &words)));
-        put(&mut text, &format!("  {}", sureness(parameter, &words)));
+        put(&mut text, &format!("  {}", format_evidence(parameter, &words)));
     }
     text
 }
@@ -141,7 +141,7 @@ pub fn render_editions_apart(from: &Edition, to: &Edition, language: Language) -
         put(&mut text, &format!("  {}", words.plain(&format!("parameter-{key}"))));
         if let Some(parameter) = after {
             put(&mut text, &format!("  {}", since(parameter, &words)));
-            put(&mut text, &format!("  {}", sureness(parameter, &words)));
+            put(&mut text, &format!("  {}", format_evidence(parameter, &words)));
         }
     }
     if text.is_empty() {
@@ -157,7 +157,7 @@ fn since(parameter: &Parameter, words: &Words) -> String {
 }
 
 /// Formats the evidence for a parameter and the wording that it was taken from.
-fn sureness(parameter: &Parameter, words: &Words) -> String {
+fn format_evidence(parameter: &Parameter, words: &Words) -> String {
     format!("{}: {}", words.plain(&format!("sure-{}", parameter.sure.name())), parameter.source)
 }
 

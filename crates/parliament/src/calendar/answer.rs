@@ -47,7 +47,7 @@ impl Range {
     }
 
     /// Returns whether the range consists of whole days.
-    pub fn is_of_whole_days(self) -> bool {
+    pub fn spans_whole_days(self) -> bool {
         self.first.is_none_or(|first| first == start_of_day(first.date()))
             && self.last.is_none_or(|last| last == end_of_day(last.date()))
     }
@@ -161,10 +161,10 @@ impl Answer {
     ///
     /// With dates missing, a date can still be found unlawful, but never lawful.
     fn check(&self, asked: Range) -> Verdict {
-        if self.not_applicable.is_some() || self.is_outside_the_constitution(asked) {
+        if self.not_applicable.is_some() || self.is_out_of_force(asked) {
             return Verdict::NotApplicable;
         }
-        let Some(allowed) = self.allowed.filter(|_| self.holds_the_wording_of(asked)) else {
+        let Some(allowed) = self.allowed.filter(|_| self.has_wording_for(asked)) else {
             return Verdict::CannotBeEstablished;
         };
         let possible = if self.may_be_extended { Range { last: None, ..allowed } } else { allowed };
@@ -181,14 +181,14 @@ impl Answer {
         Verdict::Lawful
     }
 
-    fn holds_the_wording_of(&self, asked: Range) -> bool {
+    fn has_wording_for(&self, asked: Range) -> bool {
         let (_, until) = self.matter.wording();
         let past = self.matter.is_judged_on_the_day() && asked.first_day().is_some_and(|day| day >= until);
         self.wording_held && !past
     }
 
     /// Returns whether all of `asked` is before the wording or after the end of its Constitution.
-    fn is_outside_the_constitution(&self, asked: Range) -> bool {
+    fn is_out_of_force(&self, asked: Range) -> bool {
         let (from, _) = self.matter.wording();
         asked.last_day().is_some_and(|day| day < from)
             || asked.first_day().is_some_and(|day| self.matter.has_ended_by(day))

@@ -259,7 +259,7 @@ pub struct Facts {
 
 impl Facts {
     /// Creates facts from dates.
-    pub fn of(days: impl IntoIterator<Item = (Fact, Date)>) -> Self {
+    pub fn from_days(days: impl IntoIterator<Item = (Fact, Date)>) -> Self {
         let given = days.into_iter().map(|(fact, day)| (fact, Given::Day(day))).collect();
         Self { given, holidays: Holidays::default() }
     }

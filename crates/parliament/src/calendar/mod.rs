@@ -13,7 +13,7 @@
 //! use saylau_parliament::calendar::{Fact, Facts, Matter, Verdict, answer};
 //!
 //! // The second convocation of the Majilis first met on 1 December 1999: its five years end on 1 December 2004.
-//! let facts = Facts::of([(Fact::MajilisTermBegan, date(1999, 12, 1))]);
+//! let facts = Facts::from_days([(Fact::MajilisTermBegan, date(1999, 12, 1))]);
 //! let election = answer(Matter::MajilisElection, &facts)?;
 //! assert_eq!(election.allowed.and_then(|range| range.last_day()), Some(date(2004, 10, 1)));
 //! assert_eq!(election.check_day(date(2004, 9, 19)), Verdict::Lawful);
@@ -59,12 +59,12 @@ pub fn answer(matter: Matter, facts: &Facts) -> Result<Answer, CountError> {
     match later_rule.unwrap_or_else(|| matter.rule()) {
         Rule::Within(event, length) => within(&mut answer, facts, event, length)?,
         Rule::AfterMonths(event, months) => after_months(&mut answer, facts, event, months)?,
-        Rule::Own => by_its_own_rule(&mut answer, facts)?,
+        Rule::Own => apply_special_rule(&mut answer, facts)?,
     }
     if matter == Matter::MajilisRepeatElection {
         parliament::extend_to_commission_deadline(&mut answer, facts);
     }
-    limit_to_the_wording(&mut answer, facts);
+    limit_to_wording(&mut answer, facts);
     Ok(answer)
 }
 
@@ -80,7 +80,7 @@ pub fn table(facts: &Facts) -> Result<Vec<Answer>, CountError> {
     Ok(answers)
 }
 
-fn by_its_own_rule(answer: &mut Answer, facts: &Facts) -> Result<(), CountError> {
+fn apply_special_rule(answer: &mut Answer, facts: &Facts) -> Result<(), CountError> {
     match answer.matter {
         Matter::PresidentTerm => office::term(answer, facts, Office::President),
         Matter::SenateTerm => office::term(answer, facts, Office::Senate),
@@ -88,10 +88,10 @@ fn by_its_own_rule(answer: &mut Answer, facts: &Facts) -> Result<(), CountError>
         Matter::MaslikhatTerm => office::term(answer, facts, Office::Maslikhat),
         Matter::PresidentElection => president::election(answer, facts)?,
         Matter::PresidentOath => president::oath(answer, facts)?,
-        Matter::MajilisElection => parliament::before_the_end(answer, facts, Office::Majilis, 2)?,
+        Matter::MajilisElection => parliament::before_term_end(answer, facts, Office::Majilis, 2)?,
         Matter::SenateElection => parliament::senate_election(answer, facts)?,
-        Matter::MajilisCall => parliament::before_the_end(answer, facts, Office::Majilis, 5)?,
-        Matter::SenateCall => parliament::before_the_end(answer, facts, Office::Senate, 4)?,
+        Matter::MajilisCall => parliament::before_term_end(answer, facts, Office::Majilis, 5)?,
+        Matter::SenateCall => parliament::before_term_end(answer, facts, Office::Senate, 4)?,
         Matter::ByElection => parliament::by_election(answer, facts)?,
         Matter::RegularSession => parliament::regular_session(answer, facts)?,
         Matter::Dissolution => parliament::dissolution(answer, facts)?,
@@ -159,7 +159,7 @@ fn known(answer: &mut Answer, facts: &Facts, fact: Fact) -> Option<jiff::civil::
 
 /// Restricts the answer to the implemented wording. Nothing applies before it or under the Constitution of 2026. Under
 /// an unimplemented wording, a flag is added and no verdict is given.
-fn limit_to_the_wording(answer: &mut Answer, facts: &Facts) {
+fn limit_to_wording(answer: &mut Answer, facts: &Facts) {
     let (from, until) = answer.matter.wording();
     let Some(day) = governing_day(answer, facts) else { return };
     let citation = answer.citation.clone();

@@ -24,7 +24,7 @@ const NOT_IN_THE_LAST_YEAR: Citation = Citation::elections("99");
 ///
 /// The law sets no earliest day, but a regular election is held because a term ends. Before the term's last year, it is
 /// neither prohibited nor provided for.
-pub(super) fn before_the_end(
+pub(super) fn before_term_end(
     answer: &mut Answer,
     facts: &Facts,
     office: Office,
@@ -49,7 +49,7 @@ pub(super) fn before_the_end(
 /// Computes the date for electing half the senators: two months before their term ends and, since the 2004 Law on
 /// Elections, not on the day of the Majilis election.
 pub(super) fn senate_election(answer: &mut Answer, facts: &Facts) -> Result<(), CountError> {
-    before_the_end(answer, facts, Office::Senate, 2)?;
+    before_term_end(answer, facts, Office::Senate, 2)?;
     let from = Matter::SenateCall.wording().0;
     if let Some(majilis) = facts.day(Fact::ParliamentElection).filter(|day| *day >= from) {
         let reason = Step::new(NOT_WITH_THE_MAJILIS, "coincides-with-majilis").with("day", majilis);

@@ -22,13 +22,12 @@ const RESOLVED: Date = date(2005, 8, 19);
 /// Art. 73(1): an appeal to the Constitutional Council suspends the inauguration.
 const INAUGURATION_SUSPENDED: Citation = Citation::constitution("73(1)");
 
-/// The regular election: the last first Sunday of December before the term ends, and not on the day of the election of a
-/// new Parliament.
+/// Computes the date of the regular election: the latest first Sunday of December before the term ends, unless a new
+/// Parliament is elected on that day.
 ///
-/// The text names the day and not the year. The year follows from the term: a President who takes office in January is
-/// followed by one elected in the December before the term ends. For the term that began on 20 January 1999 under Art. 94 it
-/// could be asked whether the December after seven full years was meant; the Constitutional Council answered on 19 August 2005,
-/// and the election was held on 4 December 2005, as this rule has it.
+/// The text states the day but not the year, which follows from the term. For the term that began on 20 January 1999,
+/// Art. 94 could also have meant the December after seven full years. The Constitutional Council ruled on 19 August
+/// 2005, and the election was held on 4 December 2005, in line with this rule.
 pub(super) fn election(answer: &mut Answer, facts: &Facts) -> Result<(), CountError> {
     not_with_parliament(answer, facts);
     let Some(end) = end_of_office(answer, facts, Office::President) else { return Ok(()) };

@@ -33,10 +33,10 @@ pub fn majilis(
     }
     parts.push(list_seats(edition, lists, &mut parties, &mut flags)?);
     if edition.assembly_seats().value > 0 {
-        parts.push(Part::of(PartKind::Assembly, SEATS, edition.assembly_seats().value, 0, 0)?);
+        parts.push(Part::new(PartKind::Assembly, SEATS, edition.assembly_seats().value, 0, 0)?);
         flags.push(Step::new(SEATS, "assembly-not-counted").with("seats", edition.assembly_seats().value));
     }
-    Composition::of(parts, parties, flags)
+    Composition::new(parts, parties, flags)
 }
 
 fn constituencies(
@@ -65,7 +65,7 @@ fn constituencies(
     if given < seats {
         flags.push(Step::new(SEATS, "constituencies-missing").with("given", given).with("seats", seats));
     }
-    Part::of(PartKind::Constituencies, SEATS, seats, filled, 0)
+    Part::new(PartKind::Constituencies, SEATS, seats, filled, 0)
 }
 
 fn list_seats(
@@ -77,7 +77,7 @@ fn list_seats(
     let seats = edition.list_seats().value;
     let none = |flags: &mut Vec<Step>, key| {
         flags.push(Step::new(LISTS, key).with("seats", seats));
-        Part::of(PartKind::Lists, SEATS, seats, 0, 0)
+        Part::new(PartKind::Lists, SEATS, seats, 0, 0)
     };
     let Some(determination) = lists else { return none(flags, "lists-missing") };
     let lists = match &determination.outcome {
@@ -98,7 +98,7 @@ fn list_seats(
     if vacant > 0 {
         flags.push(Step::new(LISTS, "list-seats-vacant").with("vacant", vacant));
     }
-    Part::of(PartKind::Lists, SEATS, seats, filled, vacant)
+    Part::new(PartKind::Lists, SEATS, seats, filled, vacant)
 }
 
 fn add(parties: &mut BTreeMap<Option<Id>, u64>, party: Option<Id>, seats: u64) -> Result<(), CompositionError> {

@@ -1,8 +1,8 @@
-//! A Chamber put together from its parts, and what becomes of a seat that falls empty.
+//! The composition of a Chamber, and the filling of vacancies.
 //!
-//! The results of an election fill some seats only. The appointed senators are never counted from votes; the other half of
-//! the elected senators sits on; a constituency may wait for its second round. So a composition names for every part how many
-//! seats the law gives it, how many are filled, how many stay vacant and how many are open, and they always add up.
+//! An election fills only some seats: some senators are appointed, half of the others continue in office, and a
+//! constituency may await its second round. A composition therefore divides the statutory seats of each part into
+//! filled, vacant and open ones.
 
 mod majilis;
 pub mod messages;
@@ -142,7 +142,7 @@ impl Composition {
         self.parts.iter().map(|part| part.filled).sum()
     }
 
-    fn of(parts: Vec<Part>, parties: BTreeMap<Option<Id>, u64>, flags: Vec<Step>) -> Result<Self, CompositionError> {
+    fn new(parts: Vec<Part>, parties: BTreeMap<Option<Id>, u64>, flags: Vec<Step>) -> Result<Self, CompositionError> {
         let total = sum(parts.iter().map(|part| part.seats))?;
         let steps = parts.iter().map(step).collect();
         Ok(Self { total, parts, parties, steps, flags })
@@ -150,7 +150,7 @@ impl Composition {
 }
 
 impl Part {
-    fn of(kind: PartKind, citation: Citation, seats: u64, filled: u64, vacant: u64) -> Result<Self, CompositionError> {
+    fn new(kind: PartKind, citation: Citation, seats: u64, filled: u64, vacant: u64) -> Result<Self, CompositionError> {
         let given = filled.checked_add(vacant).ok_or(CompositionError::Overflow)?;
         let open = seats.checked_sub(given).ok_or(CompositionError::TooMany { kind, given, seats })?;
         Ok(Self { kind, citation, seats, filled, vacant, open })

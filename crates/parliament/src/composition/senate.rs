@@ -73,10 +73,10 @@ pub fn senate_of_elections(
         flags.push(Step::new(SEATS, "appointed-not-known").with("seats", edition.appointed_senators().value));
     }
     let parts = vec![
-        Part::of(PartKind::Colleges, SEATS, seats, filled, 0)?,
-        Part::of(PartKind::Appointed, SEATS, edition.appointed_senators().value, appointed.unwrap_or(0), 0)?,
+        Part::new(PartKind::Colleges, SEATS, seats, filled, 0)?,
+        Part::new(PartKind::Appointed, SEATS, edition.appointed_senators().value, appointed.unwrap_or(0), 0)?,
     ];
-    Composition::of(parts, BTreeMap::new(), flags)
+    Composition::new(parts, BTreeMap::new(), flags)
 }
 
 /// Computes a region's continuing and newly elected senators. A person who wins both seats fills one. The law does not

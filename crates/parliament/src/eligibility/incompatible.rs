@@ -93,23 +93,23 @@ impl Held {
     }
 
     /// Returns whether its holders may not belong to a political party (Art. 23(2)).
-    fn keeps_away_from_parties(self) -> bool {
+    fn excludes_party_membership(self) -> bool {
         matches!(self, Self::Military | Self::NationalSecurity | Self::LawEnforcement | Self::Judge)
     }
 
     /// Returns the article that makes it incompatible with `office`, if any.
-    fn barred_beside(self, office: Office) -> Option<Citation> {
+    fn incompatible_with(self, office: Office) -> Option<Citation> {
         let article = match office {
-            Office::President => self.barred_beside_the_presidency(),
-            Office::Senate | Office::Majilis => self.barred_beside_a_seat_in_parliament(office),
-            Office::Maslikhat => self.barred_beside_a_seat_in_a_maslikhat(),
+            Office::President => self.incompatible_with_presidency(),
+            Office::Senate | Office::Majilis => self.incompatible_with_parliament(office),
+            Office::Maslikhat => self.incompatible_with_maslikhat(),
         };
         article.map(Citation::constitution)
     }
 
     /// Art. 43: the President may not be a deputy, hold another paid office or run a business, and suspends party
     /// activity. There is no exception for teaching.
-    fn barred_beside_the_presidency(self) -> Option<&'static str> {
+    fn incompatible_with_presidency(self) -> Option<&'static str> {
         match self {
             Self::President | Self::CompanyBoard => None,
             Self::PartyMember => Some("43(2)"),
@@ -119,7 +119,7 @@ impl Held {
 
     /// Art. 50(4): no seat in both Chambers. Art. 52(3): no other representative body, business, company board, or paid
     /// office except teaching, research and creative work. Art. 68(2), 71(4) and 79(4) state the converse.
-    fn barred_beside_a_seat_in_parliament(self, office: Office) -> Option<&'static str> {
+    fn incompatible_with_parliament(self, office: Office) -> Option<&'static str> {
         match self {
             Self::Senator => (office != Office::Senate).then_some("50(4)"),
             Self::MajilisDeputy => (office != Office::Majilis).then_some("50(4)"),
@@ -139,7 +139,7 @@ impl Held {
     }
 
     /// Art. 86(3): only one maslikhat. The articles on the other offices exclude any mandate.
-    fn barred_beside_a_seat_in_a_maslikhat(self) -> Option<&'static str> {
+    fn incompatible_with_maslikhat(self) -> Option<&'static str> {
         match self {
             Self::MaslikhatDeputy => Some("86(3)"),
             Self::Senator | Self::MajilisDeputy => Some("52(3)"),
@@ -164,7 +164,7 @@ pub(super) fn flags_of_judge(person: &Person) -> Vec<Step> {
 
 /// Returns the flags for a person's offices, in the given order.
 pub(super) fn flags(person: &Person, office: Office) -> Vec<Step> {
-    give_up(person, |held| held.barred_beside(office))
+    give_up(person, |held| held.incompatible_with(office))
 }
 
 fn give_up(person: &Person, barred: impl Fn(Held) -> Option<Citation>) -> Vec<Step> {
@@ -176,7 +176,7 @@ fn give_up(person: &Person, barred: impl Fn(Held) -> Option<Citation>) -> Vec<St
         .filter_map(|held| Some(Step::new(barred(*held)?, "office-to-give-up").with("office", word(*held))))
         .collect();
     if offices.contains(&Held::PartyMember) {
-        let keeps_away = offices.iter().filter(|held| held.keeps_away_from_parties());
+        let keeps_away = offices.iter().filter(|held| held.excludes_party_membership());
         flags.extend(keeps_away.map(|held| {
             Step::new(Citation::constitution("23(2)"), "party-membership-barred").with("office", word(*held))
         }));

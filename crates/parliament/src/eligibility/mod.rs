@@ -147,7 +147,7 @@ pub fn requirements(office: Office, on: Date) -> Option<Vec<(Citation, Requireme
     if on < AMENDMENTS_1998 || on >= held_until {
         return None;
     }
-    let mut all = everybody();
+    let mut all = common_requirements();
     let own: &[(&'static str, Requirement)] = match office {
         Office::President => &[
             ("41(2)", Requirement::CitizenByBirth),
@@ -178,13 +178,13 @@ pub fn voting_requirements(on: Date) -> Option<Vec<(Citation, Requirement)>> {
     if !(AMENDMENTS_1998..NEW_CONSTITUTION).contains(&on) {
         return None;
     }
-    let mut all = everybody();
+    let mut all = common_requirements();
     all.push((Citation::constitution("41(1)"), Requirement::Age(18)));
     Some(all)
 }
 
 /// Returns the requirements common to voters and candidates (Art. 33(2)-(3)).
-fn everybody() -> Vec<(Citation, Requirement)> {
+fn common_requirements() -> Vec<(Citation, Requirement)> {
     vec![
         (Citation::constitution("33(2)"), Requirement::Citizen),
         (Citation::constitution("33(3)"), Requirement::NotIncapable),
@@ -194,7 +194,7 @@ fn everybody() -> Vec<(Citation, Requirement)> {
 
 /// Examines whether a person may be elected to an office on a day.
 pub fn examine(person: &Person, office: Office, on: Date) -> Examination {
-    let mut examination = hold_against(person, requirements(office, on), on);
+    let mut examination = check_requirements(person, requirements(office, on), on);
     if requirements(office, on).is_some() {
         examination.flags.extend(incompatible::flags(person, office));
     } else if office == Office::President && on >= NEW_CONSTITUTION {
@@ -205,7 +205,7 @@ pub fn examine(person: &Person, office: Office, on: Date) -> Examination {
 
 /// Examines whether a person may vote on a day.
 pub fn examine_voter(person: &Person, on: Date) -> Examination {
-    hold_against(person, voting_requirements(on), on)
+    check_requirements(person, voting_requirements(on), on)
 }
 
 /// Examines whether a person may be a judge on a day. The 1998 wording applies until the 2007 amendments. Other laws
@@ -220,19 +220,19 @@ pub fn examine_judge(person: &Person, on: Date) -> Examination {
     ];
     let held = (AMENDMENTS_1998..AMENDMENTS_2007).contains(&on);
     let asked = asked.map(|requirement| (Citation::constitution("79(3)"), requirement)).to_vec();
-    let mut examination = hold_against(person, held.then_some(asked), on);
+    let mut examination = check_requirements(person, held.then_some(asked), on);
     if held {
         examination.flags.extend(incompatible::flags_of_judge(person));
     }
     examination
 }
 
-fn hold_against(person: &Person, requirements: Option<Vec<(Citation, Requirement)>>, on: Date) -> Examination {
+fn check_requirements(person: &Person, requirements: Option<Vec<(Citation, Requirement)>>, on: Date) -> Examination {
     let Some(requirements) = requirements else {
         return Examination { verdict: Verdict::WordingNotHeld, checks: Vec::new(), flags: Vec::new() };
     };
     let checks: Vec<Check> =
-        requirements.into_iter().map(|(citation, requirement)| requirement.hold(citation, person, on)).collect();
+        requirements.into_iter().map(|(citation, requirement)| requirement.check(citation, person, on)).collect();
     let mut flags: Vec<Step> = checks.iter().filter_map(|check| requirement::flag(check, person, on)).collect();
     if person.other_citizenship == Some(true) {
         flags.push(Step::new(Citation::constitution("10(3)"), "other-citizenship"));

@@ -77,7 +77,7 @@ impl Requirement {
         }
     }
 
-    pub(super) fn hold(self, citation: Citation, person: &Person, on: Date) -> Check {
+    pub(super) fn check(self, citation: Citation, person: &Person, on: Date) -> Check {
         let held = match self {
             Self::Citizen => yes(&citation, person.citizen, Field::Citizen, self),
             Self::NotIncapable => no(&citation, person.incapable, Field::Incapable, self),

@@ -54,7 +54,7 @@ impl Default for CandidateColumns {
 pub fn read_candidates(path: &Path, columns: &CandidateColumns) -> Result<Vec<Candidate>, Error> {
     let bytes = one_file(path)?;
     let mut sheet = Sheet::open(&bytes, Shape { delimiter: columns.delimiter, header_rows: 1 })?;
-    let layout = Layout::of(&sheet, columns)?;
+    let layout = Layout::new(&sheet, columns)?;
     let mut candidates = Vec::new();
     loop {
         let row = match sheet.next_row()? {
@@ -85,7 +85,7 @@ struct Layout {
 }
 
 impl Layout {
-    fn of(sheet: &Sheet, columns: &CandidateColumns) -> Result<Self, Error> {
+    fn new(sheet: &Sheet, columns: &CandidateColumns) -> Result<Self, Error> {
         let header = columns.name.as_deref();
         let name = sheet.named(header.unwrap_or("name"))?;
         if let (Some(header), None) = (header, name) {

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::term::When;
 use crate::votes::condition::{Commission, Expert, Facts, LastDissolution, Never, Proposer, ReferendumFigures};
 use crate::votes::motion::{EDITION, IN_FORCE_FROM, IN_FORCE_UNTIL};
-use crate::votes::roll::{Body, BodyCount, Choice, TotalNumber, seats_laid_down};
+use crate::votes::roll::{Body, BodyCount, Choice, TotalNumber, statutory_seats};
 use jiff::civil::{Date, Time};
 use saylau_i18n::message::{Message, msg};
 use saylau_sources::error::Error;
@@ -24,7 +24,7 @@ pub(crate) struct Moment(pub When);
 
 impl<'de> Deserialize<'de> for Moment {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        Self::of(Datetime::deserialize(deserializer)?).map_err(|message| D::Error::custom(message.encode()))
+        Self::from_toml(Datetime::deserialize(deserializer)?).map_err(|message| D::Error::custom(message.encode()))
     }
 }
 
@@ -35,7 +35,7 @@ pub(crate) struct MomentOrNever(Option<Moment>);
 impl<'de> Deserialize<'de> for MomentOrNever {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         match toml::Value::deserialize(deserializer)? {
-            toml::Value::Datetime(written) => Moment::of(written)
+            toml::Value::Datetime(written) => Moment::from_toml(written)
                 .map(|moment| Self(Some(moment)))
                 .map_err(|message| D::Error::custom(message.encode())),
             toml::Value::String(word) if word == "never" => Ok(Self(None)),
@@ -51,7 +51,7 @@ impl From<MomentOrNever> for LastDissolution {
 }
 
 impl Moment {
-    fn of(written: Datetime) -> Result<Self, Message> {
+    fn from_toml(written: Datetime) -> Result<Self, Message> {
         let wrong = || msg!("expected-day-or-time");
         let (Some(day), None) = (written.date, written.offset) else { return Err(wrong()) };
         let part = |part: u8| i8::try_from(part).map_err(|_| wrong());
@@ -209,7 +209,7 @@ pub(super) fn counts(
         let body = toml.named(&msg!("noun-body"), name, BODIES, Body::name)?;
         let choice = |name: &Spanned<String>| toml.named(&msg!("noun-vote-column"), name, Choice::ALL, Choice::name);
         counts.push(BodyCount {
-            seats: totals.seats.or_else(|| seats_laid_down(body, on, totals.total)),
+            seats: totals.seats.or_else(|| statutory_seats(body, on, totals.total)),
             present: totals.present,
             against: totals.against,
             abstained: totals.abstained,

@@ -20,7 +20,7 @@ use crate::files::vocabulary::{
 pub(crate) struct Name(Vec<usize>);
 
 impl Name {
-    pub(crate) fn of(toml: &TomlText, sheet: &Sheet, written: Option<&Spanned<String>>) -> Result<Self, Error> {
+    pub(crate) fn new(toml: &TomlText, sheet: &Sheet, written: Option<&Spanned<String>>) -> Result<Self, Error> {
         let first = column(toml, sheet, written, DEPUTY)?;
         let surname = written.is_none()
             && sheet.headers().get(first).is_some_and(|header| SURNAME.contains(&phrase(header).as_str()));
@@ -40,13 +40,13 @@ impl Name {
 
 /// The columns of a vote: either one, or a mark column for each choice.
 pub(crate) enum Vote {
-    Said(usize),
+    RowVote(usize),
     Marked(Vec<(Choice, usize)>),
 }
 
 /// The vote in a row.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Said {
+pub(crate) enum RowVote {
     Choice(Choice),
     /// The vote is not recognised.
     Unclear,
@@ -55,17 +55,17 @@ pub(crate) enum Said {
 }
 
 impl Vote {
-    pub(crate) fn of(toml: &TomlText, sheet: &Sheet, written: Option<&Spanned<String>>) -> Result<Self, Error> {
+    pub(crate) fn new(toml: &TomlText, sheet: &Sheet, written: Option<&Spanned<String>>) -> Result<Self, Error> {
         match (optional_column(toml, sheet, written, VOTE)?, marked(sheet)) {
             (None, marked) if !marked.is_empty() => Ok(Self::Marked(marked)),
-            _ => column(toml, sheet, written, VOTE).map(Self::Said),
+            _ => column(toml, sheet, written, VOTE).map(Self::RowVote),
         }
     }
 
-    pub(crate) fn read(&self, row: &Row, own: &BTreeMap<String, Choice>) -> Said {
+    pub(crate) fn read(&self, row: &Row, own: &BTreeMap<String, Choice>) -> RowVote {
         let columns = match self {
-            Self::Said(column) => {
-                return meaning(own, CHOICES, &text(row, *column)).map_or(Said::Unclear, Said::Choice);
+            Self::RowVote(column) => {
+                return meaning(own, CHOICES, &text(row, *column)).map_or(RowVote::Unclear, RowVote::Choice);
             }
             Self::Marked(columns) => columns,
         };
@@ -74,18 +74,18 @@ impl Vote {
             let cell = text(row, *column).to_lowercase();
             if MARK.contains(&cell.as_str()) || meaning(own, CHOICES, &cell) == Some(*choice) {
                 if chosen.replace(*choice).is_some() {
-                    return Said::Unclear;
+                    return RowVote::Unclear;
                 }
             } else if !NO_MARK.contains(&cell.as_str()) {
-                return Said::Unclear;
+                return RowVote::Unclear;
             }
         }
-        chosen.map_or(Said::Nothing, Said::Choice)
+        chosen.map_or(RowVote::Nothing, RowVote::Choice)
     }
 
     pub(crate) fn column(&self) -> Option<usize> {
         match self {
-            Self::Said(column) => Some(*column),
+            Self::RowVote(column) => Some(*column),
             Self::Marked(_) => None,
         }
     }
@@ -108,7 +108,7 @@ pub(crate) fn text(row: &Row, column: usize) -> String {
 pub(crate) type Wanted<'a> = (Option<&'a Spanned<String>>, &'static [&'static str]);
 
 /// The maximum number of rows above the header, such as a title and the date of the sitting.
-const MOST_ABOVE: u64 = 10;
+const MAX_TITLE_ROWS: u64 = 10;
 
 /// Opens a list at the header row that has the `wanted` columns. Another delimiter is used if the configured one does
 /// not find them.
@@ -125,7 +125,7 @@ pub(crate) fn open<'a>(bytes: &'a Bytes, delimiter: DelimiterFormat, wanted: &[W
     }
     let shapes = [delimiter.byte(), b';', b'\t', b',', b'|']
         .into_iter()
-        .flat_map(|delimiter| (1..=MOST_ABOVE).map(move |header_rows| Shape { delimiter, header_rows }));
+        .flat_map(|delimiter| (1..=MAX_TITLE_ROWS).map(move |header_rows| Shape { delimiter, header_rows }));
     shapes.filter_map(|shape| Sheet::open(bytes, shape).ok()).find(has_all).map_or(as_set, Ok)
 }
 

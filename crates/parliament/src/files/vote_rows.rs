@@ -14,7 +14,7 @@ use serde::Deserialize;
 use toml::Spanned;
 
 use crate::files::facts::BODIES;
-use crate::files::layout::{Name, Said, Vote, open, optional_column, text};
+use crate::files::layout::{Name, RowVote, Vote, open, optional_column, text};
 use crate::files::names::{People, like};
 use crate::files::vocabulary::{self, CAST_BY, CHAMBER, DEPUTY, VOTE, meaning, phrase};
 use saylau_manifest::DelimiterFormat;
@@ -149,7 +149,7 @@ pub(crate) fn read_roll(
     only: Option<Body>,
 ) -> Result<Rolls, Error> {
     let mut sheet = open(bytes, format.delimiter, &[(format.columns.deputy.as_ref(), DEPUTY)])?;
-    let deputy = Name::of(toml, &sheet, format.columns.deputy.as_ref())?;
+    let deputy = Name::new(toml, &sheet, format.columns.deputy.as_ref())?;
     let chamber = optional_column(toml, &sheet, format.columns.chamber.as_ref(), CHAMBER)?;
     let named =
         format.body.as_ref().map(|name| toml.named(&msg!("noun-body"), name, BODIES, Body::name)).transpose()?;
@@ -216,8 +216,8 @@ pub(crate) fn read_votes(
 ) -> Result<VoteRows, Error> {
     let columns = &format.columns;
     let mut sheet = open(bytes, format.delimiter, &[(columns.deputy.as_ref(), DEPUTY), (columns.vote.as_ref(), VOTE)])?;
-    let deputy = Name::of(toml, &sheet, columns.deputy.as_ref())?;
-    let vote = Vote::of(toml, &sheet, columns.vote.as_ref())?;
+    let deputy = Name::new(toml, &sheet, columns.deputy.as_ref())?;
+    let vote = Vote::new(toml, &sheet, columns.vote.as_ref())?;
     let chamber = optional_column(toml, &sheet, columns.chamber.as_ref(), CHAMBER)?;
     let cast_by = optional_column(toml, &sheet, columns.cast_by.as_ref(), CAST_BY)?;
     let bodies = spellings(toml, &msg!("noun-body"), &format.chambers, BODIES, Body::name)?;
@@ -241,7 +241,7 @@ pub(crate) fn read_votes(
         // An empty cell, such as one under a merged cell, states no body.
         let spelt = chamber.map(|chamber| text(&row, chamber)).filter(|spelt| !spelt.is_empty());
         let (name, said) = (deputy.text(&row), vote.read(&row, &choices));
-        let choice = if let Said::Choice(choice) = said { Some(choice) } else { None };
+        let choice = if let RowVote::Choice(choice) = said { Some(choice) } else { None };
         let caster = cast_by.map(|column| text(&row, column)).filter(|caster| !caster.is_empty());
         let broken = row.malformed.map(Malformed::finding);
         // Make a name that is on no roll safe to display.
@@ -259,7 +259,7 @@ pub(crate) fn read_votes(
                 rows.set_aside.push(SetAside { place, code: Code::VotesAddedUp.to_string(), row: raw });
                 continue;
             }
-            (None, Some(_), Some(body)) if said == Said::Nothing => {
+            (None, Some(_), Some(body)) if said == RowVote::Nothing => {
                 // Treat this like a member without a row, who may have been present.
                 rows.strays.push(Stray { body: Some(body), choice: Some(Choice::DidNotVote) });
                 rows.set_aside.push(SetAside {
@@ -293,13 +293,13 @@ pub(crate) fn read_votes(
         rows.findings.push(values.into_iter().fold(finding, |finding, (name, value)| finding.with(name, value)));
         rows.set_aside.push(SetAside { place, code: code.to_string(), row: raw });
     }
-    doubt_second_rows(&mut rows.votes, &fitted);
+    reject_inexact_duplicates(&mut rows.votes, &fitted);
     rolls.find_misspelt(&mut rows.votes);
     Ok(rows)
 }
 
 /// Rejects an inexact match to a member who has another row, because it may be a misspelling of another name.
-fn doubt_second_rows(votes: &mut [MemberVote], fitted: &BTreeMap<usize, Id>) {
+fn reject_inexact_duplicates(votes: &mut [MemberVote], fitted: &BTreeMap<usize, Id>) {
     let mut rows: BTreeMap<(Body, Id), usize> = BTreeMap::new();
     for vote in &*votes {
         *rows.entry((vote.body, vote.member.clone())).or_default() += 1;

@@ -7,7 +7,7 @@ use crate::term::When;
 use crate::votes::chamber::check_bodies;
 use crate::votes::condition::Facts;
 use crate::votes::motion::{Motion, Voters};
-use crate::votes::roll::{self, Body, BodyCount, CountedMember, seats_laid_down};
+use crate::votes::roll::{self, Body, BodyCount, CountedMember, statutory_seats};
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::finding::{Finding, SetAside, Source};
 use saylau_tally::text::{Id, Text};
@@ -121,7 +121,7 @@ impl LoadedVote {
         let mut rolls = read_roll(toml, roll, &roll_bytes, only_body(self.motion))?;
         for roll in &mut rolls.bodies {
             let members: BTreeSet<&Id> = roll.members.iter().collect();
-            roll.seats = seats_laid_down(roll.body, self.at.date, u64::try_from(members.len()).unwrap_or(u64::MAX));
+            roll.seats = statutory_seats(roll.body, self.at.date, u64::try_from(members.len()).unwrap_or(u64::MAX));
         }
         let rows = read_votes(toml, votes, &votes_bytes, &rolls)?;
         let own = roll.file.get_ref() == votes.file.get_ref();
@@ -144,7 +144,7 @@ impl LoadedVote {
         self.findings.sort_by(|a, b| (&a.place, &a.code).cmp(&(&b.place, &b.code)));
         self.counts = call.counts;
         self.members = Some(call.members);
-        self.count_those_not_listed(toml, roll, own)?;
+        self.count_unlisted(toml, roll, own)?;
         let aside = u64::try_from(self.set_aside.len()).unwrap_or(u64::MAX);
         if !own {
             self.sources.push(source(&roll_bytes, rolls.read, 0));
@@ -158,7 +158,7 @@ impl LoadedVote {
 impl LoadedVote {
     /// Adds the members who are not listed. Thresholds are based on the total number, and a list that serves as its own
     /// roll may omit absentees.
-    fn count_those_not_listed(&mut self, toml: &TomlText, roll: &RollFormat, own: bool) -> Result<(), Error> {
+    fn count_unlisted(&mut self, toml: &TomlText, roll: &RollFormat, own: bool) -> Result<(), Error> {
         let Some(total) = &roll.total else {
             let whole = |count: &BodyCount| count.seats == Some(count.total);
             return match self.counts.iter().find(|count| own && !whole(count)) {

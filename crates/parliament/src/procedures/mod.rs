@@ -22,7 +22,7 @@ use crate::procedures::confidence::Confidence;
 use crate::procedures::council::Appeal;
 use crate::procedures::impeachment::{Impeachment, Release};
 use crate::procedures::minister::MinisterDischarge;
-use crate::procedures::procedure::{Account, Course, Deadline, Edge, Evidence, Named, Procedure, Vote};
+use crate::procedures::procedure::{Account, CaseRunner, Deadline, Edge, Evidence, Named, Procedure, Vote};
 use crate::procedures::urgency::Urgency;
 use crate::votes::motion::Voters;
 use saylau_i18n::message::{Message, ToMessage, msg};
@@ -30,14 +30,14 @@ use saylau_tally::share::Threshold;
 
 /// Every procedure, in the order of the documentation.
 pub const PROCEDURES: &[Table] = &[
-    Table::of::<Bill>(),
-    Table::of::<Urgency>(),
-    Table::of::<Amendment>(),
-    Table::of::<Confidence>(),
-    Table::of::<Impeachment>(),
-    Table::of::<Release>(),
-    Table::of::<MinisterDischarge>(),
-    Table::of::<Appeal>(),
+    Table::new::<Bill>(),
+    Table::new::<Urgency>(),
+    Table::new::<Amendment>(),
+    Table::new::<Confidence>(),
+    Table::new::<Impeachment>(),
+    Table::new::<Release>(),
+    Table::new::<MinisterDischarge>(),
+    Table::new::<Appeal>(),
 ];
 
 /// A type-erased procedure.
@@ -112,7 +112,7 @@ pub fn find(name: &str) -> Option<&'static Table> {
 }
 
 impl Table {
-    const fn of<P: Procedure>() -> Self {
+    const fn new<P: Procedure>() -> Self {
         Self {
             name: P::NAME,
             states: names::<P::State>,
@@ -143,10 +143,10 @@ fn by_name<N: Named>(name: &str) -> Option<N> {
 fn run<P: Procedure>(case: &Case, working: WorkingDay) -> Result<Account, CaseError> {
     let state = |name: &String| by_name(name).ok_or_else(|| CaseError::UnknownState { name: name.clone() });
     let mut course = match &case.standing {
-        None => Course::<P>::new(),
+        None => CaseRunner::<P>::new(),
         Some((name, since)) => {
             let before = case.before.iter().map(|(name, since)| Ok((state(name)?, *since)));
-            Course::standing(state(name)?, *since).after(before.collect::<Result<_, CaseError>>()?)
+            CaseRunner::standing(state(name)?, *since).after(before.collect::<Result<_, CaseError>>()?)
         }
     };
     for occurrence in &case.events {

@@ -25,7 +25,7 @@ pub(super) struct Objection {
 }
 
 impl Objection {
-    pub(super) fn of(reason: Step) -> Self {
+    pub(super) fn new(reason: Step) -> Self {
         Self { steps: vec![reason], decision: None, open: false }
     }
 }
@@ -44,8 +44,8 @@ pub(super) fn pass<S: Named, E: Named>(
             steps.push(happened.with("state", state_word(edge.to)));
             Ok(Passage { to: edge.to, steps, decision: None })
         }
-        Some(Vote::Motion(motion)) => hold_vote(edge, motion, at, evidence),
-        Some(Vote::Referendum) => hold_referendum(edge, at, evidence),
+        Some(Vote::Motion(motion)) => decide_vote(edge, motion, at, evidence),
+        Some(Vote::Referendum) => decide_referendum(edge, at, evidence),
     }
 }
 
@@ -70,7 +70,7 @@ fn check_all<S, E>(edge: &Edge<S, E>, at: When, evidence: &Evidence) -> Result<V
     Ok(steps)
 }
 
-fn hold_vote<S: Named, E: Named>(
+fn decide_vote<S: Named, E: Named>(
     edge: &Edge<S, E>,
     motion: Motion,
     at: When,
@@ -80,7 +80,7 @@ fn hold_vote<S: Named, E: Named>(
     let decided = chamber::decide_under(motion, edge.conditions, at, &evidence.facts, &evidence.counts);
     let Ok(decision) = decided else {
         let reason = Step::new(citation, "refused-without-vote").with("event", event_word(edge.event));
-        return Err(Objection::of(reason.with("motion", Value::Word(format!("motion-{motion}")))));
+        return Err(Objection::new(reason.with("motion", Value::Word(format!("motion-{motion}")))));
     };
     let to = match decision.outcome {
         VoteOutcome::Adopted | VoteOutcome::Quorate => edge.to,
@@ -103,7 +103,7 @@ fn hold_vote<S: Named, E: Named>(
 
 /// Decides a referendum (Art. 91(1)). It is valid if more than half of those entitled took part, and adopted if more
 /// than half of those voted for.
-fn hold_referendum<S: Named, E: Named>(
+fn decide_referendum<S: Named, E: Named>(
     edge: &Edge<S, E>,
     at: When,
     evidence: &Evidence,
@@ -116,7 +116,7 @@ fn hold_referendum<S: Named, E: Named>(
     };
     let Some(figures) = figures.filter(fits) else {
         let reason = Step::new(citation(), "refused-without-referendum").with("event", event_word(edge.event));
-        return Err(Objection::of(reason));
+        return Err(Objection::new(reason));
     };
     let valid = Step::new(citation(), "referendum-valid")
         .with("part", figures.took_part)

@@ -68,7 +68,7 @@ pub struct Evidence {
 
 /// A case in progress.
 #[derive(Clone, Debug)]
-pub struct Course<P: Procedure> {
+pub struct CaseRunner<P: Procedure> {
     state: P::State,
     /// Every state the case entered after the start, and when.
     entered: Vec<(P::State, When)>,
@@ -153,13 +153,13 @@ struct Running<S: 'static> {
     without_recess: Date,
 }
 
-impl<P: Procedure> Default for Course<P> {
+impl<P: Procedure> Default for CaseRunner<P> {
     fn default() -> Self {
         Self { state: P::START, entered: Vec::new(), now: None, entries: Vec::new() }
     }
 }
 
-impl<P: Procedure> Course<P> {
+impl<P: Procedure> CaseRunner<P> {
     /// Creates a case in the initial state.
     pub fn new() -> Self {
         Self::default()
@@ -198,10 +198,10 @@ impl<P: Procedure> Course<P> {
     pub fn happen(&mut self, event: P::Event, at: When, evidence: &Evidence, working: WorkingDay) -> Entry {
         let before = self.state;
         let result = if self.now.is_some_and(|now| at.is_before(now)) {
-            Err(Objection::of(self.refusal("refused-backwards", article_of::<P>(event), event)))
+            Err(Objection::new(self.refusal("refused-backwards", article_of::<P>(event), event)))
         } else if self.waits() {
             let reason = self.refusal("waits-for-an-answer", article_of::<P>(event), event);
-            Err(Objection { open: true, ..Objection::of(reason) })
+            Err(Objection { open: true, ..Objection::new(reason) })
         } else {
             self.reach(at.date, working);
             self.try_event(before, event, at, evidence, working)
@@ -290,21 +290,21 @@ impl<P: Procedure> Course<P> {
         let edge = |state| edges_from::<P>(state).find(|edge| edge.event == event);
         let Some(edge_now) = edge(self.state) else {
             return Err(match edge(before).and(self.last_lapse()) {
-                Some(lapse) => Objection::of(self.refusal_late(event, lapse)),
-                None => Objection::of(self.refusal("refused-order", article_of::<P>(event), event)),
+                Some(lapse) => Objection::new(self.refusal_late(event, lapse)),
+                None => Objection::new(self.refusal("refused-order", article_of::<P>(event), event)),
             });
         };
         self.check_not_before(edge_now, at, working)?;
         self.check_body(edge_now, evidence)?;
         let mut passage = pass(edge_now, at, &self.with_uses(edge_now, at, evidence))?;
         if passage.to != self.state {
-            passage.steps.extend(self.about_the_term(event, at.date, working));
+            passage.steps.extend(self.lateness_step(event, at.date, working));
         }
         Ok(passage)
     }
 
     /// Reports an event that is late, or timely only because Parliament was in recess.
-    fn about_the_term(&self, event: P::Event, date: Date, working: WorkingDay) -> Option<Step> {
+    fn lateness_step(&self, event: P::Event, date: Date, working: WorkingDay) -> Option<Step> {
         let Running { deadline, last_day, without_recess } = self.running(working)?;
         let of = |key| Step::new(Citation::constitution(deadline.article), key).with("event", event_word(event));
         if last_day < date {
@@ -323,7 +323,7 @@ impl<P: Procedure> Course<P> {
             (Some(first), Some(now)) if first != now => {
                 let reason = self.refusal("refused-other-body", edge.article, edge.event);
                 let word = |body: Body| Value::Word(body.name().to_owned());
-                Err(Objection::of(reason.with("first", word(first)).with("body", word(now))))
+                Err(Objection::new(reason.with("first", word(first)).with("body", word(now))))
             }
             _ => Ok(()),
         }
@@ -356,7 +356,7 @@ impl<P: Procedure> Course<P> {
         match self.last_entry(since) {
             Some(start) if !term.has_passed(start, at, working) => {
                 let reason = self.refusal("refused-early", edge.article, edge.event);
-                Err(Objection::of(reason.with("since", Value::Text(start.to_string()))))
+                Err(Objection::new(reason.with("since", Value::Text(start.to_string()))))
             }
             _ => Ok(()),
         }

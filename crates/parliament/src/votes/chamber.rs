@@ -107,7 +107,7 @@ pub struct Margin {
 
 impl Margin {
     /// Returns the margin of `part` out of `whole` to `bar`, or `None` if `whole` is zero.
-    pub fn of(part: u64, whole: u64, bar: Threshold) -> Option<Self> {
+    pub fn new(part: u64, whole: u64, bar: Threshold) -> Option<Self> {
         let needed = bar.least(whole)?;
         Some(Self { needed, short: needed.saturating_sub(part), spare: part.saturating_sub(needed) })
     }
@@ -280,7 +280,7 @@ impl Vote<'_> {
             return seats;
         }
         let outcome = |decision: &Decision| Value::Word(format!("vote-{}", decision.outcome.name()));
-        let turned = turned(&seats, in_office, ordered);
+        let turned = differing_steps(&seats, in_office, ordered);
         let open =
             if turned.is_empty() { vacant.map(|count| step("total-number-open", count)).collect() } else { turned };
         let with_outcomes =
@@ -294,7 +294,7 @@ impl Vote<'_> {
 }
 
 /// Describes each quorum, threshold or initiative that is met under one total number but not the other.
-fn turned(seats: &Decision, in_office: &Decision, ordered: &[BodyCount]) -> Vec<Step> {
+fn differing_steps(seats: &Decision, in_office: &Decision, ordered: &[BodyCount]) -> Vec<Step> {
     let compared = |decision: &Decision| -> Vec<(Step, Comparison)> {
         decision.steps.iter().filter_map(|step| Some((step.clone(), step.comparison?))).collect()
     };
@@ -366,10 +366,10 @@ impl<'a> Draft<'a> {
     fn check_figures(&mut self) {
         for BodyDecision { count, .. } in &self.bodies {
             let step = |key| Step::new(Citation::constitution(self.rule.article), key).with("body", word(count.body));
-            let step = if count.contradicts_itself() {
+            let step = if count.is_inconsistent() {
                 self.findings.push(Finding::new(DO_NOT_ADD_UP, Severity::Blocking).with("body", word(count.body)));
                 step(DO_NOT_ADD_UP.name())
-            } else if let Some(seats) = count.seats.filter(|_| count.cannot_be()) {
+            } else if let Some(seats) = count.seats.filter(|_| count.has_impossible_total()) {
                 step("total-cannot-be").with("total", count.total).with("seats", seats)
             } else {
                 continue;
@@ -397,16 +397,17 @@ impl<'a> Draft<'a> {
             };
             let whole = count.whole(self.of);
             let step = compare(citation, "presence", count.body, present, whole, QUORUM);
-            let hangs = hangs(present, whole, QUORUM, count.doubt.perhaps_present(), open_seats(count, self.of));
+            let hangs =
+                depends_on_doubt(present, whole, QUORUM, count.doubt.perhaps_present(), open_seats(count, self.of));
             let met = QUORUM.is_met(present, whole);
-            if hangs || count.contradicts_itself() || count.cannot_be() {
+            if hangs || count.is_inconsistent() || count.has_impossible_total() {
                 self.obstacles.insert(VoteOutcome::Unresolved);
             } else if !met {
                 self.obstacles.insert(VoteOutcome::NoQuorum);
             }
             self.reasons.extend((!met).then(|| step.clone()));
             body.quorum = step.comparison;
-            body.quorum_margin = Margin::of(present, whole, QUORUM);
+            body.quorum_margin = Margin::new(present, whole, QUORUM);
             body.hangs_on_doubt |= hangs;
             self.steps.push(step);
         }
@@ -445,7 +446,8 @@ impl<'a> Draft<'a> {
             let (count, whole) = (&body.count, body.count.whole(self.of));
             let key = if self.rule.voters == Voters::Together { "signatures" } else { "bar" };
             let step = compare(self.rule.bar_at(), key, count.body, count.votes_for, whole, bar);
-            let hangs = hangs(count.votes_for, whole, bar, count.doubt.perhaps_for(), open_seats(count, self.of));
+            let hangs =
+                depends_on_doubt(count.votes_for, whole, bar, count.doubt.perhaps_for(), open_seats(count, self.of));
             let met = bar.is_met(count.votes_for, whole);
             let casting = if met || hangs { None } else { casting_vote(motion, count, whole) };
             // One more vote on either side would break the tie.
@@ -456,7 +458,7 @@ impl<'a> Draft<'a> {
             // The casting vote replaces the majority, so a missed majority is no longer a reason.
             self.reasons.extend((!met && casting.is_none()).then(|| step.clone()));
             body.bar = step.comparison;
-            body.margin = Margin::of(count.votes_for, whole, bar);
+            body.margin = Margin::new(count.votes_for, whole, bar);
             body.hangs_on_doubt |= hangs;
             self.steps.push(step);
             if let Some(CastingVote { step, outcome }) = casting {
@@ -592,7 +594,7 @@ fn casting_vote(motion: Motion, count: &BodyCount, whole: u64) -> Option<Casting
 /// exceeded.
 fn compare(citation: Citation, key: &str, body: Body, part: u64, total: u64, bar: Threshold) -> Step {
     let number = |number: Option<u64>| number.map_or_else(|| Value::Word("not-stated".to_owned()), Value::Number);
-    let margin = Margin::of(part, total, bar);
+    let margin = Margin::new(part, total, bar);
     let side = match margin {
         Some(Margin { short: 0, spare: 0, .. }) => "exact",
         Some(Margin { short: 0, .. }) => "exceeded",
@@ -609,7 +611,7 @@ fn compare(citation: Citation, key: &str, body: Body, part: u64, total: u64, bar
 }
 
 /// Returns whether `more` votes, or the given number of missing seats, could change the comparison.
-fn hangs(part: u64, total: u64, bar: Threshold, more: u64, seats: u64) -> bool {
+fn depends_on_doubt(part: u64, total: u64, bar: Threshold, more: u64, seats: u64) -> bool {
     let met = bar.is_met(part, total);
     let with_votes = bar.is_met(part.saturating_add(more), total);
     let without_seats = bar.is_met(part, total.saturating_sub(seats));

@@ -45,7 +45,7 @@ named! {
 ///
 /// The 14 oblasts, the one city of republican significance and the capital each elected two senators, and the President
 /// appointed seven. Former Presidents are life members of the Constitutional Council in addition to its seven.
-pub fn seats_laid_down(body: Body, on: Date, in_office: u64) -> Option<u64> {
+pub fn statutory_seats(body: Body, on: Date, in_office: u64) -> Option<u64> {
     match body {
         Body::ConstitutionalCouncil => Some(in_office.max(7)),
         _ if !(IN_FORCE_FROM..=IN_FORCE_UNTIL).contains(&on) => None,
@@ -208,13 +208,13 @@ impl BodyCount {
     }
 
     /// Returns whether the number of members is impossible: more than the seats, or too few for a quorum.
-    pub fn cannot_be(&self) -> bool {
+    pub fn has_impossible_total(&self) -> bool {
         self.seats.is_some_and(|seats| self.total > seats || !QUORUM.is_met(self.total, seats))
     }
 
     /// Returns whether the figures are inconsistent: more votes than members present, more present than the total, or
     /// no members.
-    pub fn contradicts_itself(&self) -> bool {
+    pub fn is_inconsistent(&self) -> bool {
         let cast = [self.votes_for, self.against.unwrap_or(0), self.abstained.unwrap_or(0)];
         let cast = cast.into_iter().try_fold(0_u64, u64::checked_add);
         let present = self.present.unwrap_or(self.total);

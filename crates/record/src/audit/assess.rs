@@ -93,7 +93,7 @@ pub fn assess(frame: &Frame, seed: &Seed, limit: Ratio, found: &Found) -> Result
         Ok(Assessment { draws, risk, conclusion, stations: in_order(frame, seed, last) })
     };
     let is_counted = |place| frame.is_counted(place, found);
-    let beyond = beyond_doubt(frame, found)?;
+    let beyond = full_count_reason(frame, found)?;
     let (mut risk, mut draws) = (Risk::whole(), 0);
     while draws < MOST_DRAWS && beyond.is_none() {
         let place = frame.drawn(seed, draws + 1);
@@ -101,7 +101,7 @@ pub fn assess(frame: &Frame, seed: &Seed, limit: Ratio, found: &Found) -> Result
             break;
         }
         draws += 1;
-        let Some(after) = after(frame, risk, place, found)? else {
+        let Some(after) = risk_after(frame, risk, place, found)? else {
             let Row { contest, constituency, station, .. } = frame.rows[frame.stations[place].rows[0]].clone();
             let because = Because::WholeBound { contest, constituency, station };
             return of(draws, Risk::whole(), Conclusion::CountAll { because }, draws);
@@ -131,7 +131,7 @@ fn in_order(frame: &Frame, seed: &Seed, last: u64) -> Vec<usize> {
 }
 
 /// Returns the risk after drawing a fully counted station, or `None` if no further draw can lower it.
-pub(crate) fn after(frame: &Frame, risk: Risk, place: usize, found: &Found) -> Result<Option<Risk>, Overflow> {
+pub(crate) fn risk_after(frame: &Frame, risk: Risk, place: usize, found: &Found) -> Result<Option<Risk>, Overflow> {
     let (above, below) = clean(frame.total);
     let station = &frame.stations[place];
     let mut errors = Vec::new();
@@ -144,7 +144,7 @@ pub(crate) fn after(frame: &Frame, risk: Risk, place: usize, found: &Found) -> R
 
 /// Detects what no larger sample can resolve: the hand counts alone change an outcome, or a station exceeds its ballot
 /// bound.
-fn beyond_doubt(frame: &Frame, found: &Found) -> Result<Option<Because>, Overflow> {
+fn full_count_reason(frame: &Frame, found: &Found) -> Result<Option<Because>, Overflow> {
     let mut overstated = vec![0_i128; frame.asserted.len()];
     for (place, classes) in found {
         let row = &frame.rows[*place];

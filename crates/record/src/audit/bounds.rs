@@ -109,12 +109,12 @@ pub fn clean(total: u128) -> (u128, u128) {
 
 /// Reduces a fraction to lowest terms.
 pub fn reduced(above: u128, below: u128) -> (u128, u128) {
-    let common = common(above, below);
-    (above / common, below / common)
+    let gcd = gcd(above, below);
+    (above / gcd, below / gcd)
 }
 
 /// Returns the greatest common divisor, or 1 if both numbers are zero.
-pub fn common(a: u128, b: u128) -> u128 {
+pub fn gcd(a: u128, b: u128) -> u128 {
     let (mut a, mut b) = (a, b);
     while b != 0 {
         // Most operands fit in 64 bits, which the processor divides natively.

@@ -185,11 +185,11 @@ impl Frame {
             })
         };
         let rows = of_contests.iter().map(row).collect::<Result<Vec<_>, Overflow>>()?;
-        Self::of(contests, bound, found, rows)
+        Self::from_parts(contests, bound, found, rows)
     }
 
     /// Computes the leads and the error bounds.
-    pub(crate) fn of(
+    pub(crate) fn from_parts(
         contests: Vec<Id>,
         bound: Account,
         found: Vec<Assertion>,

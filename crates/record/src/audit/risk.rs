@@ -5,7 +5,7 @@ use std::fmt;
 use num_bigint::BigUint;
 use saylau_tally::share::Ratio;
 
-use crate::audit::bounds::{common, reduced};
+use crate::audit::bounds::{gcd, reduced};
 
 /// A P-value in lowest terms: an upper bound on the probability that an audit of a wrong outcome ever looks as good as
 /// this one.
@@ -29,7 +29,7 @@ impl Risk {
             return self;
         }
         // Cancel the small factors against the large ones, so that the product is in lowest terms.
-        let (one, other) = (common_with(&self.numerator, below), common_with(&self.denominator, above));
+        let (one, other) = (gcd_with(&self.numerator, below), gcd_with(&self.denominator, above));
         Self {
             numerator: self.numerator / one * (above / other),
             denominator: self.denominator / other * (below / one),
@@ -107,11 +107,11 @@ pub fn limit(text: &str) -> Result<Ratio, &'static str> {
     parse().ok_or("expected a share above 0% and below 100%, such as 5%")
 }
 
-fn common_with(large: &BigUint, small: u128) -> u128 {
+fn gcd_with(large: &BigUint, small: u128) -> u128 {
     if small == 0 {
         return 1;
     }
-    common(small, u128::try_from(large % small).unwrap_or(1))
+    gcd(small, u128::try_from(large % small).unwrap_or(1))
 }
 
 #[cfg(test)]

@@ -8,7 +8,7 @@ use saylau_tally::share::Ratio;
 use saylau_tally::text::Id;
 use serde_json::Value;
 
-use crate::audit::assess::{Because, Conclusion, Found, after, assess};
+use crate::audit::assess::{Because, Conclusion, Found, assess, risk_after};
 use crate::audit::bounds::{SCALE, clean};
 use crate::audit::frame::{Frame, Row};
 use crate::audit::plan::{MOST_DRAWS, Plan};
@@ -59,7 +59,7 @@ fn frame(comparisons: &[(Vec<i128>, i128)], stations: &[(Vec<u64>, u64)]) -> Fra
     };
     let rows = stations.iter().enumerate().map(row).collect();
     let found = comparisons.iter().map(assertion).collect();
-    Frame::of(vec![contest.clone()], Account::OnList, found, rows).unwrap()
+    Frame::from_parts(vec![contest.clone()], Account::OnList, found, rows).unwrap()
 }
 
 #[test]
@@ -84,7 +84,7 @@ fn bounds_draws_and_risks_match_vectors() {
         for ((number, drawn), found) in (1..).zip(numbers(&case["drawn"])).zip(list(&case["found"])) {
             let place = frame.drawn(&seed, number);
             assert_eq!(u64::try_from(place).unwrap(), drawn, "{case}");
-            risk = risk.and_then(|risk| after(&frame, risk, place, &[(place, numbers(found))].into()).unwrap());
+            risk = risk.and_then(|risk| risk_after(&frame, risk, place, &[(place, numbers(found))].into()).unwrap());
         }
         assert_eq!(risk.unwrap_or_else(Risk::whole).to_string(), case["p"].as_str().unwrap(), "{case}");
         let draws = Risk::whole().draws(Ratio::new(1, 10).unwrap(), clean(frame.total), MOST_DRAWS);
@@ -117,7 +117,7 @@ fn matches_published_batch_comparison_examples() {
             let place = first[usize::try_from(kind).unwrap()];
             let size = stations[place].1;
             let found = [(place, vec![winner, loser, size - winner - loser])].into();
-            risk = after(&frame, risk, place, &found).unwrap().unwrap();
+            risk = risk_after(&frame, risk, place, &found).unwrap().unwrap();
         }
         let p = billionths(&case["p"]);
         let limit = |parts| Ratio::new(parts, 1_000_000_000).unwrap();

@@ -16,7 +16,7 @@ const BATCH_SIZE: u32 = 1 << 14;
 pub struct Seen(NumberSet);
 
 /// A per-thread handle for adding numbers to a [`Seen`].
-pub struct Noting<'s> {
+pub struct SeenWriter<'s> {
     marker: Marker<'s>,
     buffer: Vec<u8>,
     pending: u32,
@@ -25,7 +25,7 @@ pub struct Noting<'s> {
 /// The numbers that occurred more than once. There may be rare false positives, so callers must compare numbers in full
 /// before rejecting a ballot.
 #[derive(Default)]
-pub struct Twice(Duplicates);
+pub struct SeenDuplicates(Duplicates);
 
 impl Seen {
     /// Creates an empty set.
@@ -34,8 +34,8 @@ impl Seen {
     }
 
     /// Creates a handle for one thread.
-    pub fn noting(&self) -> Noting<'_> {
-        Noting { marker: Marker::new(&self.0), buffer: Vec::new(), pending: 0 }
+    pub fn writer(&self) -> SeenWriter<'_> {
+        SeenWriter { marker: Marker::new(&self.0), buffer: Vec::new(), pending: 0 }
     }
 
     /// Returns the duplicates. Call this after every thread has [finished](Noting::finish).
@@ -43,12 +43,12 @@ impl Seen {
     /// # Errors
     ///
     /// Returns an error if hashes that spilled to a temporary file cannot be read back.
-    pub fn twice(self) -> Result<Twice, Error> {
-        self.0.into_duplicates().map(Twice)
+    pub fn duplicates(self) -> Result<SeenDuplicates, Error> {
+        self.0.into_duplicates().map(SeenDuplicates)
     }
 }
 
-impl Noting<'_> {
+impl SeenWriter<'_> {
     /// Records a number. It is compared only with other numbers in the same `series`.
     ///
     /// # Errors
@@ -81,7 +81,7 @@ impl Noting<'_> {
     }
 }
 
-impl Twice {
+impl SeenDuplicates {
     /// Returns `true` if there are no duplicates.
     pub fn is_empty(&self) -> bool {
         self.0.is_empty()
@@ -102,7 +102,7 @@ mod tests {
         let long = "9".repeat(300);
         let unusual = ["ab-cd", "\"7\"", "a\"1", "№ 007", &long];
         let seen = Seen::new(&Settings::default());
-        let (mut first, mut second) = (seen.noting(), seen.noting());
+        let (mut first, mut second) = (seen.writer(), seen.writer());
         for number in (1..40_000).map(|number| number.to_string()).chain(unusual.map(str::to_owned)) {
             first.note(0, number.as_bytes()).unwrap();
         }
@@ -111,7 +111,7 @@ mod tests {
         }
         second.note(1, b"5").unwrap();
         first.finish().and(second.finish()).unwrap();
-        let twice = seen.twice().unwrap();
+        let twice = seen.duplicates().unwrap();
         assert!(unusual.into_iter().chain(["39999"]).all(|number| twice.has(0, number.as_bytes())));
         assert!(!["40000", "08", "8", "7", "5"].into_iter().any(|number| twice.has(0, number.as_bytes())));
     }

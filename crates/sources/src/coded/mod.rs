@@ -16,7 +16,7 @@ pub use self::dictionary::Dictionary;
 pub use self::ints::Ints;
 use crate::blocks::Blocks;
 use crate::opening::Digest;
-use crate::records::mend_line_ends;
+use crate::records::normalise_line_ends;
 use crate::sheet::RowPlace;
 
 /// The size in bytes of a block of text.
@@ -60,7 +60,7 @@ impl CodedRows {
             |round: &mut [Block]| round.iter_mut().try_for_each(|block| blocks.read(&mut block.text, BLOCK_BYTES));
         let [mut round, mut next] = [(); 2].map(|()| <[Block; PARALLEL_BLOCKS]>::default());
         fill(&mut round)?;
-        mend_line_ends(&mut round[0].text);
+        normalise_line_ends(&mut round[0].text);
         let (columns, beginning) = (vec![Default::default(); width], round[0].text.clone());
         let mut table = Self { columns, beginning, delimiter, ..Self::default() };
         while !round[1].text.is_empty() {
@@ -162,7 +162,7 @@ impl CodedRows {
 
     /// Returns whether these rows can replace a text with this `beginning` and `delimiter`. A damaged text must be read
     /// directly.
-    pub fn stand_for(&self, beginning: &[u8], delimiter: u8) -> bool {
+    pub fn can_replace(&self, beginning: &[u8], delimiter: u8) -> bool {
         let length = self.beginning.len().min(beginning.len());
         !self.is_damaged && self.delimiter == delimiter && self.beginning[..length] == beginning[..length]
     }

@@ -22,10 +22,10 @@ use super::kind::{self, Kind};
 use super::workbook::Format;
 use super::{MOST_TEXT, Opened, Seekable, Wanted, decoded, explain, read_head, too_large};
 use crate::error::{Error, ErrorKind};
-use crate::folder::{digest, matches, stays_inside};
+use crate::folder::{digest, is_contained, matches};
 
 /// The maximum number of members that an error lists.
-const LISTED: usize = 10;
+const MAX_LISTED: usize = 10;
 
 /// The directory of an archive.
 pub(super) struct Archive {
@@ -47,7 +47,7 @@ struct Member {
 }
 
 /// Reads the directory of an archive and rewinds it.
-pub(super) fn look(name: &str, raw: &mut Box<dyn Seekable>) -> Result<Archive, Error> {
+pub(super) fn read_directory(name: &str, raw: &mut Box<dyn Seekable>) -> Result<Archive, Error> {
     let mut zip = ZipArchive::new(&mut *raw).map_err(|error| broken(name, &error.to_string()))?;
     let mut members = Vec::new();
     for index in 0..zip.len() {
@@ -67,7 +67,7 @@ pub(super) fn look(name: &str, raw: &mut Box<dyn Seekable>) -> Result<Archive, E
     }
     let directory = zip.central_directory_start();
     drop(zip);
-    if let Some(twice) = named_twice(raw, directory).map_err(|error| explain(name, error))? {
+    if let Some(twice) = duplicate_name(raw, directory).map_err(|error| explain(name, error))? {
         let message = msg!("zip-duplicate-member", twice);
         return Err(Error::new(ErrorKind::Broken, name, message).help(msg!("hint-ask-sender")));
     }
@@ -78,7 +78,7 @@ pub(super) fn look(name: &str, raw: &mut Box<dyn Seekable>) -> Result<Archive, E
 
 /// Returns a duplicate name in the directory that starts at this offset. The `zip` crate exposes only one member per
 /// name.
-fn named_twice(raw: &mut Box<dyn Seekable>, directory: u64) -> io::Result<Option<String>> {
+fn duplicate_name(raw: &mut Box<dyn Seekable>, directory: u64) -> io::Result<Option<String>> {
     raw.seek(io::SeekFrom::Start(directory))?;
     let (mut entries, mut entry, mut names) = (BufReader::new(raw), [0; 46], BTreeSet::new());
     while entries.read_exact(&mut entry).is_ok() && entry.starts_with(b"PK\x01\x02") {
@@ -110,7 +110,7 @@ fn workbook_in(name: &str, members: &[Member]) -> Result<Option<Format>, Error> 
     let has = |wanted: &str| members.iter().any(|member| member.name == wanted);
     if has("[Content_Types].xml") {
         if members.iter().any(|member| member.name.starts_with("word/")) {
-            return Err(super::strange(name, &msg!("noun-text-document"), msg!("hint-save-table")));
+            return Err(super::unsupported(name, &msg!("noun-text-document"), msg!("hint-save-table")));
         }
         if members.iter().any(|member| member.name.starts_with("xl/")) {
             return Ok(Some(if has("xl/workbook.bin") { Format::Xlsb } else { Format::Xlsx }));
@@ -128,7 +128,7 @@ impl Archive {
             return Err(Error::new(ErrorKind::Setting, name, message).help(msg!("hint-unpack-workbook")));
         }
         let member = self.choose(name, wanted)?;
-        if stays_inside(&member.name).is_err() {
+        if is_contained(&member.name).is_err() {
             let message = msg!("zip-path-escapes", member = member.name);
             return Err(Error::new(ErrorKind::Outside, name, message).help(msg!("hint-ask-sender")));
         }
@@ -154,8 +154,9 @@ impl Archive {
             return Ok((*only).clone());
         }
         let listed = if found.is_empty() { self.members.iter().collect() } else { found.clone() };
-        let mut list = listed.iter().take(LISTED).map(|one| format!("`{}`", one.name)).collect::<Vec<_>>().join(", ");
-        if listed.len() > LISTED {
+        let mut list =
+            listed.iter().take(MAX_LISTED).map(|one| format!("`{}`", one.name)).collect::<Vec<_>>().join(", ");
+        if listed.len() > MAX_LISTED {
             list.push_str(", …");
         }
         let message = match (asked, found.len()) {
@@ -196,11 +197,11 @@ impl Members {
 
     fn read_names(name: &str, path: &InputPath, wanted: &Wanted) -> Result<Option<Vec<String>>, Error> {
         let mut raw = path.open().map_err(|error| explain(name, error))?;
-        if kind::of(&read_head(name, &mut raw, kind::ENOUGH)?) != Kind::Zip {
+        if kind::detect(&read_head(name, &mut raw, kind::SIGNATURE_BYTES)?) != Kind::Zip {
             return Ok(None);
         }
         raw.rewind().map_err(|error| explain(name, error))?;
-        let Archive { members, workbook } = look(name, &mut raw)?;
+        let Archive { members, workbook } = read_directory(name, &mut raw)?;
         let names = members.into_iter().map(|member| member.name).filter(|name| is_meant(name, wanted));
         let names: Vec<String> = names.collect();
         Ok((workbook.is_none() && names.len() > 1).then_some(names))
@@ -231,7 +232,7 @@ impl Members {
                 members.push((index, member));
             }
         }
-        Ok(Self { archive: name.to_owned(), zip, listed: members, most: super::most_of(length, wanted), digest })
+        Ok(Self { archive: name.to_owned(), zip, listed: members, most: super::text_limit(length, wanted), digest })
     }
 
     /// Returns the number of files.
@@ -264,11 +265,11 @@ impl Members {
 
 /// Returns whether a member matches the requested name.
 fn is_meant(member: &str, wanted: &Wanted) -> bool {
-    wanted.member.as_ref().map_or_else(|| !beside(member), |pattern| matches(pattern, member))
+    wanted.member.as_ref().map_or_else(|| !is_metadata(member), |pattern| matches(pattern, member))
 }
 
 /// Returns whether a member is metadata added by the archiver.
-fn beside(member: &str) -> bool {
+fn is_metadata(member: &str) -> bool {
     let file = member.rsplit('/').next().unwrap_or(member);
     member.starts_with("__MACOSX/") || is_of_file_manager(file)
 }
@@ -286,7 +287,7 @@ struct MemberReader {
     unpacker: Unpacker,
     crc: Crc,
     length: u64,
-    said: (u32, u64),
+    declared: (u32, u64),
     ended: bool,
 }
 
@@ -305,13 +306,13 @@ impl MemberReader {
                 return Err(Error::new(ErrorKind::Unreadable, name, message).help(msg!("hint-use-deflate")));
             }
         };
-        Ok(Self { unpacker, crc: Crc::new(), length: 0, said: (member.crc, member.length), ended: false })
+        Ok(Self { unpacker, crc: Crc::new(), length: 0, declared: (member.crc, member.length), ended: false })
     }
 
     /// Checks the member's length and checksum, and reads the rest of the archive.
     fn end(&mut self) -> io::Result<()> {
         self.ended = true;
-        if (self.crc.sum(), self.length) != self.said {
+        if (self.crc.sum(), self.length) != self.declared {
             let message = msg!("zip-checksum-mismatch");
             let help = msg!("hint-get-file-again");
             return Err(fail(Failure::new(ErrorKind::Broken, message).help(help)));
@@ -337,7 +338,7 @@ impl Read for MemberReader {
         self.crc.update(&buffer[..read]);
         self.length += u64::try_from(read).unwrap_or(u64::MAX);
         // A member that exceeds its declared length may be a zip bomb.
-        if read == 0 || self.length > self.said.1 {
+        if read == 0 || self.length > self.declared.1 {
             self.end()?;
         }
         Ok(read)
@@ -345,7 +346,7 @@ impl Read for MemberReader {
 }
 
 /// Rejects an archive whose members exceed the size limit, regardless of their declared lengths.
-pub(super) fn refuse_bomb(name: &str, content: &[u8], most: u64) -> Result<(), Error> {
+pub(super) fn check_unpacked_size(name: &str, content: &[u8], most: u64) -> Result<(), Error> {
     let mut zip = ZipArchive::new(Cursor::new(content)).map_err(|error| broken(name, &error.to_string()))?;
     let mut left = most;
     for index in 0..zip.len() {

@@ -43,7 +43,7 @@ pub(super) fn failure(most: u64) -> Failure {
 }
 
 /// Returns the failure for a stream with an endless row.
-pub(crate) fn outgrown() -> io::Error {
+pub(crate) fn row_too_long() -> io::Error {
     let message = msg!("row-too-long", limit = super::MOST_TEXT);
     fail(Failure::new(ErrorKind::TooLarge, message).help(msg!("hint-close-quote")))
 }

@@ -22,7 +22,7 @@ pub struct Stamp(Arc<(Mutex<Option<Digest>>, AtomicBool)>);
 
 impl Stamp {
     /// Creates a handle for a known digest.
-    pub fn of(digest: Digest) -> Self {
+    pub fn from_digest(digest: Digest) -> Self {
         Self(Arc::new((Mutex::new(Some(digest)), AtomicBool::new(false))))
     }
 
@@ -32,7 +32,7 @@ impl Stamp {
     }
 
     /// Skips hashing. Unless the file has already been read, the digest is left empty and only the length is recorded.
-    pub fn forgo(&self) {
+    pub fn skip_digest(&self) {
         self.0.1.store(true, Ordering::Relaxed);
     }
 }

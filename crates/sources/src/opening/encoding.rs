@@ -41,7 +41,8 @@ impl Encoding {
     /// Returns the encoding with this name or alias.
     pub fn from_name(name: &str) -> Option<Self> {
         let name = name.trim().to_ascii_lowercase().replace('_', "-");
-        let standard = |name: &str| encoding_rs::Encoding::for_label_no_replacement(name.as_bytes()).map(Self::of);
+        let standard =
+            |name: &str| encoding_rs::Encoding::for_label_no_replacement(name.as_bytes()).map(Self::from_standard);
         match CODE_PAGES.iter().find(|(names, _)| names.contains(&name.as_str())) {
             Some((names, _)) => Some(Self(names[0])),
             None if name == Self::UTF_16.0 => Some(Self::UTF_16),
@@ -49,7 +50,7 @@ impl Encoding {
         }
     }
 
-    pub(super) fn of(standard: &'static encoding_rs::Encoding) -> Self {
+    pub(super) fn from_standard(standard: &'static encoding_rs::Encoding) -> Self {
         Self(standard.name())
     }
 
@@ -60,24 +61,24 @@ impl Encoding {
 
     /// Returns `true` for UTF-8.
     pub fn is_utf8(self) -> bool {
-        self == Self::of(UTF_8)
+        self == Self::from_standard(UTF_8)
     }
 
     /// Detects the encoding of a text that starts with `head`.
     pub(super) fn detect(head: &[u8]) -> Self {
         if let Some((marked, _)) = encoding_rs::Encoding::for_bom(head) {
-            return Self::of(marked);
+            return Self::from_standard(marked);
         } else if is_utf8(head) {
-            return Self::of(UTF_8);
+            return Self::from_standard(UTF_8);
         }
         let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
         detector.feed(head, true);
-        Self::of(detector.guess(Some(b"kz"), Utf8Detection::Deny))
+        Self::from_standard(detector.guess(Some(b"kz"), Utf8Detection::Deny))
     }
 
     /// Checks that a text which starts with `head` can have this encoding, and resolves the byte order of UTF-16.
     pub(super) fn check(self, file: &str, head: &[u8]) -> Result<Self, Error> {
-        let is_wide = |encoding: Self| [UTF_16LE, UTF_16BE].map(Self::of).contains(&encoding);
+        let is_wide = |encoding: Self| [UTF_16LE, UTF_16BE].map(Self::from_standard).contains(&encoding);
         // Text with one byte for each letter is not valid UTF-8 by chance.
         let shows_utf8 = || !is_wide(self) && is_utf8(head) && multibyte(head) >= 2;
         let is_shown = self == Self::UTF_16 || encoding_rs::Encoding::for_bom(head).is_some() || shows_utf8();

@@ -11,10 +11,10 @@ use serde_json::value::RawValue;
 use crate::cells::{quote, quote_if_needed};
 use crate::error::{Error, ErrorKind};
 use crate::sheet::BYTE_ORDER_MARK;
-use crate::width::{LONGEST_HEADER, MOST_COLUMNS};
+use crate::width::{MAX_COLUMNS, MAX_HEADER_BYTES};
 
 /// The number of lines needed to detect JSON Lines. A single object is a document, such as an export's manifest.
-const TELLING: usize = 2;
+const SAMPLE_LINES: usize = 2;
 
 /// The members of an object, in source order.
 struct Object<'de>(Vec<(String, &'de RawValue)>);
@@ -66,7 +66,7 @@ pub(super) fn is_array(head: &[u8]) -> bool {
 }
 
 /// Returns the elements of an array, one per line.
-pub(super) fn of_array(name: &str, array: &[u8]) -> Result<Vec<u8>, Error> {
+pub(super) fn array_to_lines(name: &str, array: &[u8]) -> Result<Vec<u8>, Error> {
     let elements: Vec<&RawValue> = serde_json::from_slice(array.strip_prefix(BYTE_ORDER_MARK).unwrap_or(array))
         .map_err(|error| {
             Error::new(ErrorKind::Syntax, name, msg!("invalid-json", error = error.to_string()))
@@ -78,12 +78,12 @@ pub(super) fn of_array(name: &str, array: &[u8]) -> Result<Vec<u8>, Error> {
 /// Returns the keys at the start of a text in order of appearance, or `None` if it is not flat JSON Lines.
 pub(super) fn keys(head: &[u8], is_array: bool) -> Option<Vec<String>> {
     let lines = || head.split(|byte| *byte == b'\n').filter(|line| !line.trim_ascii().is_empty());
-    if !is_array && lines().take(TELLING).take_while(|line| is_flat(line)).count() < TELLING {
+    if !is_array && lines().take(SAMPLE_LINES).take_while(|line| is_flat(line)).count() < SAMPLE_LINES {
         return None;
     }
     let mut keys = Vec::new();
     for (key, _) in lines().filter_map(object).flatten() {
-        if keys.len() <= MOST_COLUMNS && !keys.contains(&key) {
+        if keys.len() <= MAX_COLUMNS && !keys.contains(&key) {
             keys.push(key);
         }
     }
@@ -145,7 +145,7 @@ impl<R: Read> Read for Table<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         if self.row.fill_buf()?.is_empty() {
             self.line.clear();
-            if (&mut self.lines).take(LONGEST_HEADER as u64).read_until(b'\n', &mut self.line)? == 0 {
+            if (&mut self.lines).take(MAX_HEADER_BYTES as u64).read_until(b'\n', &mut self.line)? == 0 {
                 return Ok(0);
             }
             self.row = row(&self.cells(), self.delimiter, '\n');

@@ -3,7 +3,7 @@
 use saylau_i18n::message::{Message, msg};
 
 /// The number of bytes needed for detection.
-pub(super) const ENOUGH: usize = 512;
+pub(super) const SIGNATURE_BYTES: usize = 512;
 
 /// The format of a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -19,14 +19,14 @@ pub(super) enum Kind {
     /// A compound file, as used by legacy office programs.
     CompoundFile,
     /// A known non-tabular format, with its description and a remedy.
-    Strange(Message, Message),
+    Unsupported(Message, Message),
 }
 
 const UNPACK: Message = msg!("hint-repack");
 const SAVE: Message = msg!("hint-ask-for-table");
 
 /// The signatures of formats that are often mistaken for tables.
-static STRANGE: [(&[u8], Message, Message); 8] = [
+static UNSUPPORTED: [(&[u8], Message, Message); 8] = [
     (b"7z\xbc\xaf\x27\x1c", msg!("noun-7zip"), UNPACK),
     (b"Rar!\x1a\x07", msg!("noun-rar"), UNPACK),
     (b"BZh", msg!("noun-bzip2"), UNPACK),
@@ -38,7 +38,7 @@ static STRANGE: [(&[u8], Message, Message); 8] = [
 ];
 
 /// Detects the format from a file's first bytes.
-pub(super) fn of(head: &[u8]) -> Kind {
+pub(super) fn detect(head: &[u8]) -> Kind {
     match head {
         [0x1f, 0x8b, 8, ..] => return Kind::Gzip,
         [0x28, 0xb5, 0x2f, 0xfd, ..] | [0x50..=0x5f, 0x2a, 0x4d, 0x18, ..] => return Kind::Zstd,
@@ -46,11 +46,11 @@ pub(super) fn of(head: &[u8]) -> Kind {
         [0xd0, 0xcf, 0x11, 0xe0, 0xa1, 0xb1, 0x1a, 0xe1, ..] => return Kind::CompoundFile,
         _ => {}
     }
-    if let Some((_, what, help)) = STRANGE.iter().find(|(start, _, _)| head.starts_with(start)) {
-        return Kind::Strange(what.clone(), help.clone());
+    if let Some((_, what, help)) = UNSUPPORTED.iter().find(|(start, _, _)| head.starts_with(start)) {
+        return Kind::Unsupported(what.clone(), help.clone());
     }
     if is_page(head) {
-        return Kind::Strange(msg!("noun-web-page"), msg!("hint-convert-to-table"));
+        return Kind::Unsupported(msg!("noun-web-page"), msg!("hint-convert-to-table"));
     }
     Kind::Text
 }
@@ -68,15 +68,15 @@ mod tests {
 
     #[test]
     fn detects_format_by_signature() {
-        assert_eq!(of(b"\x1f\x8b\x08\0"), Kind::Gzip);
-        assert_eq!(of(b"PK\x05\x06"), Kind::Zip);
-        assert_eq!(of(b"\x5e\x2a\x4d\x18"), Kind::Zstd);
+        assert_eq!(detect(b"\x1f\x8b\x08\0"), Kind::Gzip);
+        assert_eq!(detect(b"PK\x05\x06"), Kind::Zip);
+        assert_eq!(detect(b"\x5e\x2a\x4d\x18"), Kind::Zstd);
         for text in [&b"station,votes\n"[..], b"", b"P", b"\x1f\x8b", b"PKW,votes\n", b"BZ,1\n"] {
-            assert_eq!(of(text), Kind::Text);
+            assert_eq!(detect(text), Kind::Text);
         }
         for page in ["<!DOCTYPE html>", "\u{feff}\r\n<HTML>", "<table border=1>"] {
             assert!(
-                matches!(of(page.as_bytes()), Kind::Strange(what, _) if what.to_string() == "a web page"),
+                matches!(detect(page.as_bytes()), Kind::Unsupported(what, _) if what.to_string() == "a web page"),
                 "{page}"
             );
         }

@@ -28,7 +28,7 @@ use saylau_tally::finding::ReadAs;
 
 pub use self::archive::Members;
 use self::bounded::Bounded;
-pub(crate) use self::bounded::{outgrown, too_large};
+pub(crate) use self::bounded::{row_too_long, too_large};
 use self::digested::Digested;
 pub use self::digested::{Digest, Stamp};
 pub use self::encoding::Encoding;
@@ -37,7 +37,7 @@ pub use self::failure::explain;
 use self::gzip::Gzip;
 use self::kind::Kind;
 pub(crate) use self::workbook::Workbooks;
-pub use self::workbook::unseen::Unseen;
+pub use self::workbook::unseen::HiddenContent;
 use self::zstd::Frames;
 use crate::early_copy::{Copying, EarlyCopy};
 use crate::error::{Error, ErrorKind};
@@ -48,7 +48,7 @@ pub(crate) use crate::opening::workbook::text::reference;
 pub const MOST_TEXT: u64 = 512 << 20;
 
 /// The maximum compression ratio of a streamed file. [`MOST_TEXT`] bytes are always allowed.
-const MOST_TIMES: u64 = 250;
+const MAX_RATIO: u64 = 250;
 
 /// The number of bytes used to detect the encoding.
 const HEAD: usize = 1 << 20;
@@ -118,15 +118,15 @@ pub fn is_workbook(read_as: Option<&ReadAs>) -> bool {
 
 /// Returns whether these first bytes indicate an archive or a workbook.
 pub(crate) fn has_parts(head: &[u8]) -> bool {
-    matches!(kind::of(head), Kind::Zip | Kind::CompoundFile)
+    matches!(kind::detect(head), Kind::Zip | Kind::CompoundFile)
 }
 
 /// Opens a file whose bytes are in memory.
 pub(crate) fn whole(name: &str, raw: Vec<u8>, wanted: &Wanted, books: &Workbooks) -> Result<Text, Error> {
     let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
     let length = u64::try_from(raw.len()).unwrap_or(u64::MAX);
-    if kind::of(&raw) == Kind::Text {
-        refuse_part(name, wanted)?;
+    if kind::detect(&raw) == Kind::Text {
+        reject_part_options(name, wanted)?;
         if length > most {
             return Err(too_large(name, most));
         }
@@ -148,7 +148,7 @@ fn read_all(
     books: &Workbooks,
 ) -> Result<Text, Error> {
     let bound = Wanted { max_bytes: Some(wanted.max_bytes.unwrap_or(MOST_TEXT)), ..wanted.clone() };
-    let mut opened = of_seekable(name, raw, length, &bound, books)?;
+    let mut opened = from_seekable(name, raw, length, &bound, books)?;
     let mut content = Vec::new();
     opened.text.read_to_end(&mut content).map_err(|error| explain(name, error))?;
     Ok(Text { content, read_as: opened.read_as })
@@ -169,8 +169,8 @@ pub fn stream(name: &str, path: &Path, wanted: &Wanted) -> Result<Opened, Error>
 
 /// Rejects a file whose text exceeds the in-memory limit, before its rows are parsed. Other errors are left to the
 /// reader.
-pub fn refuse_long(name: &str, path: &Path, wanted: &Wanted) -> Result<(), Error> {
-    InputPath::on_disk(path).refuse_long(name, wanted)
+pub fn check_text_size(name: &str, path: &Path, wanted: &Wanted) -> Result<(), Error> {
+    InputPath::on_disk(path).check_text_size(name, wanted)
 }
 
 impl InputPath {
@@ -189,7 +189,7 @@ impl InputPath {
             copy.is_none() && self.is_shared() && self.length().is_some_and(|length| length <= MAX_SHARED_BYTES);
         match is_short.then(|| self.short_text(name, wanted)).transpose()?.flatten() {
             Some((text, read_as, digest)) => {
-                Ok(Opened { text: Box::new(Cursor::new(text)), read_as, stamp: Stamp::of(digest) })
+                Ok(Opened { text: Box::new(Cursor::new(text)), read_as, stamp: Stamp::from_digest(digest) })
             }
             None => self.open_stream(copy, name, wanted),
         }
@@ -214,10 +214,10 @@ impl InputPath {
     pub fn sheet_names(&self, wanted: &Wanted) -> Vec<String> {
         let names = || {
             let (length, mut raw) = (self.length()?, self.open().ok()?);
-            let kind = kind::of(&read_head("", &mut raw, kind::ENOUGH).ok()?);
+            let kind = kind::detect(&read_head("", &mut raw, kind::SIGNATURE_BYTES).ok()?);
             raw.rewind().ok()?;
             let format = match kind {
-                Kind::Zip => archive::look("", &mut raw).ok()?.workbook?,
+                Kind::Zip => archive::read_directory("", &mut raw).ok()?.workbook?,
                 Kind::CompoundFile => workbook::Format::Xls,
                 _ => return None,
             };
@@ -236,8 +236,8 @@ impl InputPath {
         }
         match self.metadata().map_err(|error| explain(name, error))? {
             (Entry::Folder, _) => Err(Error::new(ErrorKind::NotAFile, name, msg!("not-a-file"))),
-            (Entry::File, length) => of_seekable(name, file, length, wanted, self.workbooks()),
-            _ => of_stream(name, file, wanted),
+            (Entry::File, length) => from_seekable(name, file, length, wanted, self.workbooks()),
+            _ => from_stream(name, file, wanted),
         }
     }
 
@@ -246,11 +246,11 @@ impl InputPath {
         workbook::open_again_at(name, self, wanted)
     }
 
-    /// See [`refuse_long`].
-    pub fn refuse_long(&self, name: &str, wanted: &Wanted) -> Result<(), Error> {
+    /// See [`check_text_size`].
+    pub fn check_text_size(&self, name: &str, wanted: &Wanted) -> Result<(), Error> {
         let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
         let mut file = self.open().map_err(|error| explain(name, error))?;
-        let kind = kind::of(&read_head(name, &mut file, kind::ENOUGH)?);
+        let kind = kind::detect(&read_head(name, &mut file, kind::SIGNATURE_BYTES)?);
         let refused = match kind {
             Kind::Text if self.length() > Some(most) => Err(too_large(name, most)),
             Kind::Gzip | Kind::Zstd | Kind::Zip => {
@@ -267,32 +267,32 @@ impl InputPath {
 }
 
 /// Opens a non-seekable source, such as standard input. Archives and workbooks are loaded into memory.
-pub fn of_stream(name: &str, mut raw: Box<dyn Read + Send>, wanted: &Wanted) -> Result<Opened, Error> {
-    let head = read_head(name, &mut raw, kind::ENOUGH)?;
-    match kind::of(&head) {
+pub fn from_stream(name: &str, mut raw: Box<dyn Read + Send>, wanted: &Wanted) -> Result<Opened, Error> {
+    let head = read_head(name, &mut raw, kind::SIGNATURE_BYTES)?;
+    match kind::detect(&head) {
         Kind::Zip | Kind::CompoundFile => {
             let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
             let mut content = head;
             Bounded::new(&mut raw, most).read_to_end(&mut content).map_err(|error| explain(name, error))?;
             let length = u64::try_from(content.len()).unwrap_or(u64::MAX);
-            of_seekable(name, Box::new(Cursor::new(content)), length, wanted, &Workbooks::default())
+            from_seekable(name, Box::new(Cursor::new(content)), length, wanted, &Workbooks::default())
         }
         // The length is unknown, so only the absolute limit applies.
-        kind => packed(name, kind, Digested::new(Cursor::new(head).chain(raw)), u64::MAX / MOST_TIMES, wanted),
+        kind => packed(name, kind, Digested::new(Cursor::new(head).chain(raw)), u64::MAX / MAX_RATIO, wanted),
     }
 }
 
-fn of_seekable(
+fn from_seekable(
     name: &str,
     mut raw: Box<dyn Seekable>,
     length: u64,
     wanted: &Wanted,
     books: &Workbooks,
 ) -> Result<Opened, Error> {
-    let head = read_head(name, &mut raw, kind::ENOUGH)?;
-    let kind = kind::of(&head);
+    let head = read_head(name, &mut raw, kind::SIGNATURE_BYTES)?;
+    let kind = kind::detect(&head);
     if kind == Kind::Gzip {
-        refuse_long_gzip(name, &mut raw, most_of(length, wanted))?;
+        check_gzip_size(name, &mut raw, text_limit(length, wanted))?;
     }
     raw.rewind().map_err(|error| explain(name, error))?;
     if has_parts(&head) {
@@ -303,11 +303,11 @@ fn of_seekable(
     }
     match kind {
         Kind::Zip => {
-            let archive = archive::look(name, &mut raw)?;
+            let archive = archive::read_directory(name, &mut raw)?;
             if let Some(format) = archive.workbook {
                 return workbook::open(name, raw, format, wanted, books);
             }
-            archive.open(name, raw, most_of(length, wanted), wanted)
+            archive.open(name, raw, text_limit(length, wanted), wanted)
         }
         Kind::CompoundFile => workbook::open(name, raw, workbook::Format::Xls, wanted, books),
         kind => packed(name, kind, Digested::new(raw), length, wanted),
@@ -316,14 +316,14 @@ fn of_seekable(
 
 /// Opens a plain or compressed text.
 fn packed(name: &str, kind: Kind, raw: (Digested, Stamp), length: u64, wanted: &Wanted) -> Result<Opened, Error> {
-    refuse_part(name, wanted)?;
+    reject_part_options(name, wanted)?;
     let (raw, stamp) = raw;
-    let bound = most_of(length, wanted);
+    let bound = text_limit(length, wanted);
     let (text, container): (Box<dyn Read + Send>, _) = match kind {
         Kind::Gzip => (Box::new(Bounded::new(Unpacking::new(Gzip::new(raw), "gzip"), bound)), "gzip"),
         Kind::Zstd => (Box::new(Bounded::new(Unpacking::new(Frames::new(raw, bound), "zstd"), bound)), "zstd"),
         Kind::Text => (Box::new(raw), ""),
-        Kind::Strange(what, help) => return Err(strange(name, &what, help)),
+        Kind::Unsupported(what, help) => return Err(unsupported(name, &what, help)),
         Kind::Zip | Kind::CompoundFile => return Err(Error::internal("an archive is no stream")),
     };
     let container = (!container.is_empty()).then(|| container.to_owned());
@@ -340,7 +340,7 @@ fn decoded(
     wanted: &Wanted,
 ) -> Result<Opened, Error> {
     let mut head = read_head(name, &mut text, HEAD)?;
-    if read_as.container.is_some() && kind::of(&head) != Kind::Text {
+    if read_as.container.is_some() && kind::detect(&head) != Kind::Text {
         return Err(Error::new(ErrorKind::NotText, name, msg!("compressed-not-text")).help(msg!("hint-unpack-file")));
     }
     let encoding = encoding_of(name, &head, wanted)?;
@@ -352,14 +352,14 @@ fn decoded(
     let is_array = json_lines::is_array(&head);
     if is_array {
         let array = read_whole(name, Cursor::new(head).chain(text), wanted)?;
-        (head, text) = (json_lines::of_array(name, &array)?, Box::new(io::empty()));
+        (head, text) = (json_lines::array_to_lines(name, &array)?, Box::new(io::empty()));
     }
     let keys = json_lines::keys(&head, is_array);
     let mut text: Box<dyn Read + Send> = Box::new(Cursor::new(head).chain(text));
     if let Some(keys) = keys {
         read_as.container.get_or_insert_with(|| "jsonl".to_owned());
         let table = json_lines::Table::new(text, keys, wanted.delimiter);
-        text = Box::new(Bounded::new(table, wanted.max_bytes.unwrap_or(u64::MAX / MOST_TIMES)));
+        text = Box::new(Bounded::new(table, wanted.max_bytes.unwrap_or(u64::MAX / MAX_RATIO)));
     }
     Ok(Opened { text, read_as: (read_as != ReadAs::default()).then_some(read_as), stamp })
 }
@@ -376,7 +376,7 @@ fn encoding_of(name: &str, head: &[u8], wanted: &Wanted) -> Result<Encoding, Err
 }
 
 /// Rejects a `gzip` file whose text is too long, before its rows are parsed.
-fn refuse_long_gzip(name: &str, mut raw: &mut dyn Seekable, most: u64) -> Result<(), Error> {
+fn check_gzip_size(name: &str, mut raw: &mut dyn Seekable, most: u64) -> Result<(), Error> {
     let mut length = [0; 4];
     let read = raw.seek(io::SeekFrom::End(-4)).and_then(|_| raw.read_exact(&mut length));
     if read.is_err() || u64::from(u32::from_le_bytes(length)) <= most {
@@ -390,12 +390,12 @@ fn refuse_long_gzip(name: &str, mut raw: &mut dyn Seekable, most: u64) -> Result
 }
 
 /// Returns the limit on the text of a file of this length.
-fn most_of(length: u64, wanted: &Wanted) -> u64 {
-    wanted.max_bytes.unwrap_or_else(|| length.saturating_mul(MOST_TIMES).max(MOST_TEXT))
+fn text_limit(length: u64, wanted: &Wanted) -> u64 {
+    wanted.max_bytes.unwrap_or_else(|| length.saturating_mul(MAX_RATIO).max(MOST_TEXT))
 }
 
 /// Fails if a member or sheet is requested from a file that has none.
-fn refuse_part(name: &str, wanted: &Wanted) -> Result<(), Error> {
+fn reject_part_options(name: &str, wanted: &Wanted) -> Result<(), Error> {
     let (message, help) = match (&wanted.member, &wanted.sheet) {
         (Some(member), _) => (msg!("file-not-archive", member), msg!("hint-remove-member")),
         (_, Some(sheet)) => (msg!("file-not-workbook", sheet), msg!("hint-remove-sheet")),
@@ -404,7 +404,7 @@ fn refuse_part(name: &str, wanted: &Wanted) -> Result<(), Error> {
     Err(Error::new(ErrorKind::Setting, name, message).help(help))
 }
 
-fn strange(name: &str, what: &Message, help: Message) -> Error {
+fn unsupported(name: &str, what: &Message, help: Message) -> Error {
     Error::new(ErrorKind::NotText, name, msg!("not-a-table", what)).help(help)
 }
 

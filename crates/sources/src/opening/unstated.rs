@@ -9,7 +9,9 @@ use super::encoding::{Encoding, is_utf8, multibyte};
 pub(super) fn encoding(head: &[u8]) -> Encoding {
     let marked = encoding_rs::Encoding::for_bom(head).map(|(marked, _)| marked);
     let is_windows_1251 = || !is_utf8(head) && multibyte(head) == 0 && is_cyrillic(head);
-    Encoding::of(marked.or_else(|| utf16(head)).unwrap_or_else(|| if is_windows_1251() { WINDOWS_1251 } else { UTF_8 }))
+    Encoding::from_standard(
+        marked.or_else(|| utf16(head)).unwrap_or_else(|| if is_windows_1251() { WINDOWS_1251 } else { UTF_8 }),
+    )
 }
 
 /// Detects UTF-16 and its byte order from the zero bytes between characters.

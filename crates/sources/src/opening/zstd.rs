@@ -46,7 +46,7 @@ impl<R: Read> Frames<R> {
                 }
                 Ok(())
             }
-            Err(error) => Err(wrong(error)),
+            Err(error) => Err(to_io_error(error)),
         }
     }
 }
@@ -59,7 +59,9 @@ impl<R: Read> Read for Frames<R> {
                 continue;
             }
             while self.decoder.can_collect() == 0 && !self.decoder.is_finished() {
-                self.decoder.decode_blocks(&mut self.source, BlockDecodingStrategy::UptoBlocks(1)).map_err(wrong)?;
+                self.decoder
+                    .decode_blocks(&mut self.source, BlockDecodingStrategy::UptoBlocks(1))
+                    .map_err(to_io_error)?;
             }
             let read = self.decoder.read(buffer)?;
             if read > 0 {
@@ -67,8 +69,8 @@ impl<R: Read> Read for Frames<R> {
             }
             self.inside = false;
             // The checksum is optional.
-            let said = self.decoder.get_checksum_from_data();
-            if said.is_some() && said != self.decoder.get_calculated_checksum() {
+            let stored = self.decoder.get_checksum_from_data();
+            if stored.is_some() && stored != self.decoder.get_calculated_checksum() {
                 return Err(io::Error::new(io::ErrorKind::InvalidData, msg!("zstd-checksum-mismatch")));
             }
         }
@@ -87,7 +89,7 @@ fn read_some(source: &mut impl Read, buffer: &mut [u8]) -> io::Result<usize> {
 
 /// Returns the underlying I/O error, or else the decoder's error.
 #[allow(clippy::needless_pass_by_value, reason = "it stands where a function of the error is asked for")]
-fn wrong(error: FrameDecoderError) -> io::Error {
+fn to_io_error(error: FrameDecoderError) -> io::Error {
     let mut cause: Option<&(dyn std::error::Error + 'static)> = Some(&error);
     while let Some(inner) = cause {
         if let Some(inner) = inner.downcast_ref::<io::Error>() {

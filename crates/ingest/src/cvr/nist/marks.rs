@@ -69,9 +69,9 @@ pub(super) fn read_marks(
             .map(|vote| (vote.rank, vote.choice))
             .chain(not_counted.iter().map(|(rank, choice, _)| (*rank, *choice)))
     };
-    let is_slip =
+    let are_typos =
         |rank, choice| all().any(|(at, other)| if at == rank { other != choice } else { at < rank && other == choice });
-    let seen = not_counted.iter().filter(|(rank, choice, void)| !void || is_slip(*rank, *choice));
+    let seen = not_counted.iter().filter(|(rank, choice, void)| !void || are_typos(*rank, *choice));
     marks.passed_over = seen.map(|(rank, choice, _)| (*rank, Some(*choice))).collect();
     let says = |status: &str| contests.iter().any(|contest| contest.status.iter().any(|one| one == status));
     let lost = |contest: &&RecordedContest| contest.overvotes.as_ref().is_some_and(|votes| votes.0 != "0");

@@ -56,7 +56,7 @@ pub(crate) fn count(
     }
     let seen = Seen::new(&Settings::default());
     let counted = all(NumberRetention::None(&seen), options)?;
-    let duplicates = seen.twice().map_err(cannot_count)?;
+    let duplicates = seen.duplicates().map_err(cannot_count)?;
     if duplicates.is_empty() {
         return Ok(counted);
     }

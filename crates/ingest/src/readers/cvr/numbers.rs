@@ -1,7 +1,7 @@
 //! Selects the ballots to retain for the duplicate number check. Duplicates are rare, so a first pass only records the
 //! numbers. If any number repeats, a second pass retains the ballots with that number.
 
-use saylau_sources::ballots::seen::{Noting, Seen, Twice};
+use saylau_sources::ballots::seen::{Seen, SeenDuplicates, SeenWriter};
 use saylau_sources::error::Error;
 
 use crate::grouped::cannot_count;
@@ -12,7 +12,7 @@ pub(super) enum NumberRetention<'a> {
     /// First pass: record the numbers and retain no ballot.
     None(&'a Seen),
     /// Second pass: retain the ballots whose number repeats.
-    Repeated(&'a Twice),
+    Repeated(&'a SeenDuplicates),
     /// Retain every ballot, to compare its number with ballots in other layouts.
     All,
     /// Retain no ballot, because the numbers are known to differ.
@@ -22,7 +22,7 @@ pub(super) enum NumberRetention<'a> {
 /// Applies a [`NumberRetention`] to the ballot numbers read on one thread.
 pub(super) struct NumberFilter<'a> {
     retention: NumberRetention<'a>,
-    recorder: Option<Noting<'a>>,
+    recorder: Option<SeenWriter<'a>>,
     /// The number series. Numbers are only compared within the same series.
     series: usize,
 }
@@ -42,7 +42,7 @@ impl<'a> NumberFilter<'a> {
     pub(super) fn should_retain(&mut self, number: &[u8]) -> Result<bool, Error> {
         match self.retention {
             NumberRetention::None(seen) => {
-                let recorder = self.recorder.get_or_insert_with(|| seen.noting());
+                let recorder = self.recorder.get_or_insert_with(|| seen.writer());
                 recorder.note(self.series, number).map(|()| false).map_err(cannot_count)
             }
             NumberRetention::Repeated(duplicates) => Ok(duplicates.has(self.series, number)),
@@ -53,6 +53,6 @@ impl<'a> NumberFilter<'a> {
 
     /// Flushes the recorded numbers after the last ballot.
     pub(super) fn finish(&mut self) -> Result<(), Error> {
-        self.recorder.take().map_or(Ok(()), Noting::finish).map_err(cannot_count)
+        self.recorder.take().map_or(Ok(()), SeenWriter::finish).map_err(cannot_count)
     }
 }

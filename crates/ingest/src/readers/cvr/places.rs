@@ -1,6 +1,6 @@
 //! Indexes the places that ballots come from by their location cells. Most ballots share the previous one's place.
 
-use crate::cvr::words::says_that_it_hides;
+use crate::cvr::words::has_redaction_word;
 use rustc_hash::FxHashMap;
 use saylau_sources::reason::Reason;
 use saylau_sources::sheet::{Row, text};
@@ -60,7 +60,7 @@ impl PlaceIndex {
         };
         self.last = None;
         // If the ballot number is redacted, its place may be too. The redaction text is then used as the station name.
-        let redaction = self.members.iter().map(|&member| text(row.cell(member))).find(|cell| says_that_it_hides(cell));
+        let redaction = self.members.iter().map(|&member| text(row.cell(member))).find(|cell| has_redaction_word(cell));
         redaction.map(|redaction| redaction.clone_into(&mut self.station)).ok_or(reason)
     }
 

@@ -2,14 +2,14 @@
 
 use saylau_manifest::{ElectionFile, SourceSettings};
 use saylau_sources::error::Error;
-use saylau_sources::row_rules::Fits;
+use saylau_sources::row_rules::CellMatcher;
 use saylau_sources::sheet::{Row, Sheet, Skipped};
 
 /// The maximum number of skipped ballots whose line numbers are listed in a finding.
 const MAX_LISTED_LINES: usize = 10;
 
 /// A source's `skip` rules, each with the index of the column it tests.
-pub(super) struct SkipRules<'a>(Vec<(usize, &'a Fits)>);
+pub(super) struct SkipRules<'a>(Vec<(usize, &'a CellMatcher)>);
 
 impl<'a> SkipRules<'a> {
     pub(super) fn new(source: &'a SourceSettings, sheet: &Sheet, file: &ElectionFile) -> Result<Self, Error> {

@@ -103,7 +103,7 @@ impl Grouper<'_, '_> {
         let (block, input, table) = ((self.block as u64) << 32, self.input, &mut *self.table);
         for (cell, (&lowest, &weight)) in rows.cells(key).zip(ranks.iter().zip(weights)) {
             let sums = Sums { rows: 1, units: weight.into(), lowest };
-            table.add(Key::of_cell(input, cell), block | cell.start() as u64, sums);
+            table.add(Key::from_cell(input, cell), block | cell.start() as u64, sums);
         }
     }
 }

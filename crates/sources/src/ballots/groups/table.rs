@@ -72,7 +72,7 @@ impl<'k> Key<'k> {
 
     /// Like [`Key::new`], for adjacent cells of a row.
     #[inline(always)]
-    pub(super) fn of_cell(input: usize, cell: Cell<'k>) -> Self {
+    pub(super) fn from_cell(input: usize, cell: Cell<'k>) -> Self {
         let length = cell.length();
         let mask = MASKS.as_flattened()[HEAD_BYTES - length.min(HEAD_BYTES)..].first_chunk().unwrap_or(&MASKS[0]);
         let (bytes, mask) = (words(cell.load()), words(mask));

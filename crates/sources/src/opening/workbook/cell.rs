@@ -36,7 +36,7 @@ pub(super) fn text<'c>(cell: &'c DataRef) -> Cow<'c, str> {
         DataRef::Float(float) => number(*float).into(),
         DataRef::String(text) | DataRef::DateTimeIso(text) | DataRef::DurationIso(text) => text.into(),
         DataRef::SharedString(text) => (*text).into(),
-        DataRef::Bool(value) => truth(*value).into(),
+        DataRef::Bool(value) => boolean(*value).into(),
         DataRef::DateTime(value) => moment(*value).into(),
         DataRef::Error(error) => error.to_string().into(),
         DataRef::Empty => Cow::default(),
@@ -44,17 +44,17 @@ pub(super) fn text<'c>(cell: &'c DataRef) -> Cow<'c, str> {
 }
 
 /// Formats a boolean as spreadsheets do.
-pub(super) fn truth(value: bool) -> &'static str {
+pub(super) fn boolean(value: bool) -> &'static str {
     if value { "TRUE" } else { "FALSE" }
 }
 
 /// Formats a cell from a format that is loaded whole.
-pub(super) fn text_of_owned(cell: &Data) -> String {
+pub(super) fn owned_text(cell: &Data) -> String {
     match cell {
         Data::Int(whole) => whole.to_string(),
         Data::Float(float) => number(*float),
         Data::String(text) | Data::DateTimeIso(text) | Data::DurationIso(text) => text.clone(),
-        Data::Bool(value) => truth(*value).to_owned(),
+        Data::Bool(value) => boolean(*value).to_owned(),
         Data::DateTime(value) => moment(*value),
         Data::Error(error) => error.to_string(),
         Data::Empty => String::new(),
@@ -86,6 +86,6 @@ mod tests {
         assert_eq!(moment(0.5, ExcelDateTimeType::DateTime), "12:00:00");
         assert_eq!(moment(1.5, ExcelDateTimeType::TimeDelta), "36:00:00");
         assert_eq!(text(&DataRef::Error(CellErrorType::Ref)), "#REF!");
-        assert_eq!(text_of_owned(&Data::Bool(true)), "TRUE");
+        assert_eq!(owned_text(&Data::Bool(true)), "TRUE");
     }
 }

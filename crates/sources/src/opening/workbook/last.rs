@@ -9,28 +9,28 @@ use calamine::Sheet;
 
 use super::Format;
 use super::text::SheetText;
-use super::unseen::Unseen;
+use super::unseen::HiddenContent;
 use crate::error::Error;
 use crate::file_version::FileVersion;
 use crate::input::InputPath;
 use crate::opening::{Digest, MOST_TEXT, Wanted};
 
 /// The maximum size of a cached file, and of its cached text.
-const KEPT: usize = 64 << 20;
+const MAX_CACHED_BYTES: usize = 64 << 20;
 
 /// The workbook cache of one election.
 #[derive(Default)]
 pub(crate) struct Workbooks {
     last: Mutex<Option<Arc<Book>>>,
-    unseen: Arc<UnseenSheets>,
+    unseen: Arc<HiddenBySheet>,
 }
 
 /// The hidden content of each sheet that has been read, by workbook digest and sheet name. It is stored here because
 /// readers receive only the text.
-type UnseenSheets = Mutex<BTreeMap<(String, String), Unseen>>;
+type HiddenBySheet = Mutex<BTreeMap<(String, String), HiddenContent>>;
 
 impl Workbooks {
-    pub(super) fn unseen(&self, sha256: &str, sheet: &str) -> Unseen {
+    pub(super) fn unseen(&self, sha256: &str, sheet: &str) -> HiddenContent {
         let found = self.unseen.lock().unwrap_or_else(PoisonError::into_inner);
         found.get(&(sha256.to_owned(), sheet.to_owned())).cloned().unwrap_or_default()
     }
@@ -42,9 +42,9 @@ pub(super) struct Book {
     pub digest: Digest,
     pub format: Format,
     /// The options used for extraction: the delimiter, the size limit, and whether hidden content is included.
-    how: (u8, u64, bool),
+    options: (u8, u64, bool),
     pub taken: Mutex<Taken>,
-    unseen: Arc<UnseenSheets>,
+    unseen: Arc<HiddenBySheet>,
     /// The version of the input that last matched these bytes.
     version: Mutex<Option<FileVersion>>,
 }
@@ -63,7 +63,7 @@ pub(super) struct Taken {
     bytes: usize,
 }
 
-fn how(wanted: &Wanted) -> (u8, u64, bool) {
+fn options(wanted: &Wanted) -> (u8, u64, bool) {
     (wanted.delimiter, wanted.max_bytes.unwrap_or(MOST_TEXT), wanted.counts_unseen)
 }
 
@@ -78,9 +78,9 @@ impl Book {
     ) -> Arc<Self> {
         let unseen = Arc::clone(&books.unseen);
         let (taken, version) = Default::default();
-        let book = Arc::new(Self { content, digest, format, how: how(wanted), taken, unseen, version });
+        let book = Arc::new(Self { content, digest, format, options: options(wanted), taken, unseen, version });
         *books.last.lock().unwrap_or_else(PoisonError::into_inner) =
-            (book.content.len() <= KEPT).then(|| Arc::clone(&book));
+            (book.content.len() <= MAX_CACHED_BYTES).then(|| Arc::clone(&book));
         book
     }
 
@@ -105,7 +105,7 @@ impl Book {
 
     fn last_of_length(length: u64, wanted: &Wanted, books: &Workbooks) -> Option<Arc<Self>> {
         let last = books.last.lock().unwrap_or_else(PoisonError::into_inner).clone();
-        last.filter(|book| (book.how, book.digest.length) == (how(wanted), length))
+        last.filter(|book| (book.options, book.digest.length) == (options(wanted), length))
     }
 
     fn has_bytes_of(&self, file: &mut dyn Read) -> bool {
@@ -127,12 +127,12 @@ impl Book {
         let hidden = taken.sheets.iter().filter(|other| super::is_hidden(other) && other.name != sheet);
         text.unseen.sheets.extend(hidden.map(|other| other.name.clone()));
         let key = (self.digest.sha256.clone(), sheet.to_owned());
-        self.unseen.lock().unwrap_or_else(PoisonError::into_inner).insert(key, text.take_unseen());
+        self.unseen.lock().unwrap_or_else(PoisonError::into_inner).insert(key, text.take_hidden());
         let text: Arc<[u8]> = text.finish(name)?.into_bytes().into();
-        if taken.bytes + text.len() > KEPT && text.len() <= KEPT {
+        if taken.bytes + text.len() > MAX_CACHED_BYTES && text.len() <= MAX_CACHED_BYTES {
             (taken.texts, taken.bytes) = (BTreeMap::new(), 0);
         }
-        if text.len() <= KEPT {
+        if text.len() <= MAX_CACHED_BYTES {
             taken.bytes += text.len();
             taken.texts.insert(sheet.to_owned(), Arc::clone(&text));
         }
@@ -143,6 +143,6 @@ impl Book {
 impl Taken {
     /// Returns whether there is room to prefetch more sheets.
     pub(super) fn has_room(&self) -> bool {
-        self.bytes < KEPT / 2
+        self.bytes < MAX_CACHED_BYTES / 2
     }
 }

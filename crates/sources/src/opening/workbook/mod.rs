@@ -25,7 +25,7 @@ use saylau_tally::finding::ReadAs;
 
 pub(crate) use self::last::Workbooks;
 use self::last::{Book, Taken};
-use super::archive::refuse_bomb;
+use super::archive::check_unpacked_size;
 use super::digested::{Digested, Stamp};
 use super::{MOST_TEXT, Opened, Seekable, Wanted, bounded, explain};
 use crate::error::{Error, ErrorKind};
@@ -34,7 +34,7 @@ use crate::nearest::did_you_mean;
 use crate::opening::workbook::cell::text;
 use crate::opening::workbook::text::SheetText;
 use crate::opening::workbook::xls::sanitise;
-use crate::opening::workbook::xlsb::refuse_busy;
+use crate::opening::workbook::xlsb::check_name_formulas;
 
 /// The format of a workbook.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -72,7 +72,7 @@ pub(super) fn open(
     wanted: &Wanted,
     books: &Workbooks,
 ) -> Result<Opened, Error> {
-    refuse_settings(name, wanted)?;
+    reject_text_options(name, wanted)?;
     opened(name, &*read_book(name, raw, format, wanted, books)?, wanted)
 }
 
@@ -99,7 +99,7 @@ pub(super) fn sheet_names(
     wanted: &Wanted,
     books: &Workbooks,
 ) -> Option<Vec<String>> {
-    refuse_settings("", wanted).ok()?;
+    reject_text_options("", wanted).ok()?;
     raw.rewind().ok()?;
     let book = Book::last(&mut raw, length, wanted, books).or_else(|| {
         raw.rewind().ok()?;
@@ -126,15 +126,15 @@ pub(super) fn open_again(
     books: &Workbooks,
 ) -> Option<Result<Opened, Error>> {
     Book::last(raw, length, wanted, books)
-        .map(|book| refuse_settings(name, wanted).and_then(|()| opened(name, &book, wanted)))
+        .map(|book| reject_text_options(name, wanted).and_then(|()| opened(name, &book, wanted)))
 }
 
 /// Like [`open_again`], without reading an input that is known to be that workbook.
 pub(super) fn open_again_at(name: &str, path: &InputPath, wanted: &Wanted) -> Option<Result<Opened, Error>> {
-    Book::last_at(path, wanted).map(|book| refuse_settings(name, wanted).and_then(|()| opened(name, &book, wanted)))
+    Book::last_at(path, wanted).map(|book| reject_text_options(name, wanted).and_then(|()| opened(name, &book, wanted)))
 }
 
-fn refuse_settings(name: &str, wanted: &Wanted) -> Result<(), Error> {
+fn reject_text_options(name: &str, wanted: &Wanted) -> Result<(), Error> {
     if let Some(member) = &wanted.member {
         let message = msg!("workbook-has-no-members", member);
         return Err(Error::new(ErrorKind::Setting, name, message).help(msg!("hint-select-sheet")));
@@ -156,14 +156,18 @@ fn opened(name: &str, book: &Book, wanted: &Wanted) -> Result<Opened, Error> {
         if !taken.sheets.is_empty() {
             names(name, &taken.sheets, wanted)?;
         }
-        let chosen = catch_unwind(AssertUnwindSafe(|| take_apart(name, book, taken, wanted)));
+        let chosen = catch_unwind(AssertUnwindSafe(|| extract_sheet(name, book, taken, wanted)));
         chosen.map_err(|_| broken(name, book.format, &msg!("reason-unreadable")))??
     };
     if wanted.sheet.is_none() {
         taken.chosen = Some(sheet.clone());
     }
     let read_as = ReadAs { container: Some(book.format.name().to_owned()), part: Some(sheet), ..ReadAs::default() };
-    Ok(Opened { text: Box::new(Cursor::new(text)), read_as: Some(read_as), stamp: Stamp::of(book.digest.clone()) })
+    Ok(Opened {
+        text: Box::new(Cursor::new(text)),
+        read_as: Some(read_as),
+        stamp: Stamp::from_digest(book.digest.clone()),
+    })
 }
 
 /// Returns the bytes of a workbook after validating them for calamine.
@@ -173,8 +177,8 @@ fn checked_content<'b>(name: &str, book: &'b Book, taken: &mut Taken, wanted: &W
     match format {
         Format::Xls => sanitise(name, content.to_mut(), most)?,
         _ if taken.is_checked => {}
-        Format::Xlsx | Format::Ods => refuse_bomb(name, &content, most)?,
-        Format::Xlsb => refuse_bomb(name, &content, most).and_then(|()| refuse_busy(name, &content))?,
+        Format::Xlsx | Format::Ods => check_unpacked_size(name, &content, most)?,
+        Format::Xlsb => check_unpacked_size(name, &content, most).and_then(|()| check_name_formulas(name, &content))?,
     }
     taken.is_checked = true;
     Ok(content)
@@ -188,7 +192,7 @@ fn library<'l>(
     wanted: &'l Wanted,
 ) -> Result<Option<Library<'l>>, Error> {
     let read = match format {
-        Format::Xlsx => of_xlsx,
+        Format::Xlsx => open_xlsx,
         Format::Xlsb => xlsb::read,
         Format::Xls => xls::read,
         Format::Ods => return Ok(None),
@@ -197,7 +201,7 @@ fn library<'l>(
 }
 
 /// Returns the name and text of the selected sheet.
-fn take_apart(name: &str, book: &Book, taken: &mut Taken, wanted: &Wanted) -> Result<(String, Arc<[u8]>), Error> {
+fn extract_sheet(name: &str, book: &Book, taken: &mut Taken, wanted: &Wanted) -> Result<(String, Arc<[u8]>), Error> {
     let content = checked_content(name, book, taken, wanted)?;
     let Some((all, mut read)) = library(name, book.format, &content, wanted)? else {
         let (sheet, text) = ods::read(name, &content, wanted)?;
@@ -224,9 +228,9 @@ pub(super) fn broken(name: &str, format: Format, why: &dyn ToMessage) -> Error {
         .help(msg!("hint-save-again"))
 }
 
-fn of_xlsx<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> Result<Library<'l>, Error> {
+fn open_xlsx<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> Result<Library<'l>, Error> {
     let failed = move |error: XlsxError| broken(name, Format::Xlsx, &error.to_string());
-    let (mut book, mut parts) = (Xlsx::new(Cursor::new(content)).map_err(failed)?, xlsx::Parts::of(content));
+    let (mut book, mut parts) = (Xlsx::new(Cursor::new(content)).map_err(failed)?, xlsx::Parts::from_xlsx(content));
     let all = book.sheets_metadata().to_vec();
     let read = move |sheet: &str| {
         let marks = parts.as_mut().and_then(|parts| parts.marks(sheet)).unwrap_or_default();
@@ -288,7 +292,7 @@ fn choose(
         match &chosen {
             _ if text.is_empty() => {}
             None => chosen = Some((sheet, text)),
-            Some((_, first)) if first.are_notes_to(&text) => chosen = Some((sheet, text)),
+            Some((_, first)) if first.may_be_notes_to(&text) => chosen = Some((sheet, text)),
             // A sheet for each contest has the same stations and other candidates.
             Some((_, first)) if first.begins_with() == text.begins_with() && text.begins_with().1 => alike.push(sheet),
             Some(_) => {}

@@ -15,10 +15,10 @@ use zip::ZipArchive;
 
 use crate::error::{Error, ErrorKind};
 use crate::opening::Wanted;
-use crate::opening::workbook::cell::{number, truth};
+use crate::opening::workbook::cell::{boolean, number};
 use crate::opening::workbook::one_of;
 use crate::opening::workbook::text::{Layout, SheetText};
-use crate::opening::workbook::unseen::{Unseen, with_footnotes};
+use crate::opening::workbook::unseen::{HiddenContent, with_footnotes};
 
 /// Reads the requested sheet, or the first non-empty one. Returns its name and text.
 pub(super) fn read(name: &str, content: &[u8], wanted: &Wanted) -> Result<(String, SheetText), Error> {
@@ -94,7 +94,7 @@ struct Cell {
 }
 
 impl Cell {
-    fn of(start: &BytesStart) -> Result<Self, quick_xml::Error> {
+    fn from_element(start: &BytesStart) -> Result<Self, quick_xml::Error> {
         let value = |key: &str| attribute(start, key).map(Option::unwrap_or_default);
         let kind = value("office:value-type")?;
         let key = match kind.as_str() {
@@ -114,7 +114,7 @@ impl Cell {
             _ if self.is_error => self.text,
             "float" | "percentage" | "currency" => self.value.parse().map_or(self.value, number),
             "date" => self.value.replace('T', " "),
-            "boolean" => truth(self.value == "true").to_owned(),
+            "boolean" => boolean(self.value == "true").to_owned(),
             "string" if !self.value.is_empty() => self.value,
             _ => self.footnoted().unwrap_or(self.text),
         }
@@ -261,7 +261,12 @@ impl<R: BufRead> Sheets<'_, R> {
     }
 
     /// Reads the non-empty cells of a row: their column, repeat count and text.
-    fn row(&mut self, row: u32, struck: &[Range<u32>], unseen: &mut Unseen) -> Result<Vec<(u32, u32, String)>, Error> {
+    fn row(
+        &mut self,
+        row: u32,
+        struck: &[Range<u32>],
+        unseen: &mut HiddenContent,
+    ) -> Result<Vec<(u32, u32, String)>, Error> {
         let mut cells = Vec::new();
         let mut column = 0_u32;
         loop {
@@ -270,7 +275,7 @@ impl<R: BufRead> Sheets<'_, R> {
                     if matches!(start.name().as_ref(), "table:table-cell" | "table:covered-table-cell") =>
                 {
                     let repeated = self.repeated(&start, "table:number-columns-repeated")?;
-                    let cell = Cell::of(&start).map_err(|error| broken(self.name, &error.to_string()))?;
+                    let cell = Cell::from_element(&start).map_err(|error| broken(self.name, &error.to_string()))?;
                     let cell = self.cell(cell)?;
                     if cell.lacks_value {
                         unseen.add_formula(row, column);

@@ -6,7 +6,7 @@
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use super::unseen::Unseen;
+use super::unseen::HiddenContent;
 use crate::cells::quote_if_needed;
 use crate::error::{Error, ErrorKind};
 use crate::opening::bounded::too_large;
@@ -14,8 +14,8 @@ use crate::opening::{MOST_TEXT, Wanted};
 use saylau_i18n::message::msg;
 
 /// The formats' limits on rows and columns.
-const MOST_ROWS: u32 = 1 << 20;
-const MOST_COLUMNS: u32 = 1 << 14;
+const MAX_ROWS: u32 = 1 << 20;
+const MAX_COLUMNS: u32 = 1 << 14;
 
 /// The presentation of a sheet. Rows and columns are 0-based.
 #[derive(Default)]
@@ -46,7 +46,7 @@ pub(super) struct SheetText {
     pub layout: Layout,
     /// The merged areas that overlap the current row. Later ones are in the layout, in reverse order.
     merged: Vec<Area>,
-    pub unseen: Unseen,
+    pub unseen: HiddenContent,
 }
 
 impl SheetText {
@@ -63,7 +63,7 @@ impl SheetText {
             counts_unseen: wanted.counts_unseen,
             layout,
             merged: Vec::new(),
-            unseen: Unseen::default(),
+            unseen: HiddenContent::default(),
         }
     }
 
@@ -83,7 +83,7 @@ impl SheetText {
 
     /// Returns whether this sheet may be notes to another: it is shorter and has a single column, while the other has
     /// several.
-    pub(super) fn are_notes_to(&self, other: &Self) -> bool {
+    pub(super) fn may_be_notes_to(&self, other: &Self) -> bool {
         let is_column = |sheet: &Self| {
             let last = sheet.open.map(|(_, cells)| cells);
             sheet.rows.iter().map(|(_, cells)| *cells).chain(last).all(|cells| cells <= 1)
@@ -111,8 +111,8 @@ impl SheetText {
             self.unseen.counted.push((row, column));
         }
         self.unseen.struck.extend(self.layout.struck.get(&(row, column)));
-        if row >= MOST_ROWS || column >= MOST_COLUMNS {
-            let message = msg!("cell-out-of-range", most_rows = MOST_ROWS, most_columns = MOST_COLUMNS);
+        if row >= MAX_ROWS || column >= MAX_COLUMNS {
+            let message = msg!("cell-out-of-range", most_rows = MAX_ROWS, most_columns = MAX_COLUMNS);
             return Err(Error::new(ErrorKind::Broken, name, message));
         }
         let cells = match self.open {
@@ -157,7 +157,7 @@ impl SheetText {
     }
 
     /// Returns what the text does not show. Hidden rows and columns are included only if they have content.
-    pub(super) fn take_unseen(&mut self) -> Unseen {
+    pub(super) fn take_hidden(&mut self) -> HiddenContent {
         let last = self.open.map_or(0, |(row, _)| row + 1);
         let has_cells = |row: &u32| self.rows.get(*row as usize).is_none_or(|(_, cells)| *cells > 0);
         let rows: BTreeSet<u32> =
@@ -166,7 +166,7 @@ impl SheetText {
             self.filled[*column as usize] && self.layout.columns.iter().any(|hidden| hidden.contains(column))
         };
         let columns = (0..).take(self.filled.len()).filter(is_hidden).collect();
-        Unseen { rows: rows.into_iter().collect(), columns, ..std::mem::take(&mut self.unseen) }
+        HiddenContent { rows: rows.into_iter().collect(), columns, ..std::mem::take(&mut self.unseen) }
     }
 
     /// Returns the text, with each row padded to the width of the widest.
@@ -261,10 +261,10 @@ mod tests {
             text
         };
         let table = sheet(4, 3);
-        assert!(sheet(1, 1).are_notes_to(&table) && sheet(3, 1).are_notes_to(&table));
+        assert!(sheet(1, 1).may_be_notes_to(&table) && sheet(3, 1).may_be_notes_to(&table));
         for other in [sheet(4, 1), sheet(9, 1), sheet(2, 2)] {
-            assert!(!other.are_notes_to(&table));
+            assert!(!other.may_be_notes_to(&table));
         }
-        assert!(!sheet(1, 1).are_notes_to(&sheet(4, 1)));
+        assert!(!sheet(1, 1).may_be_notes_to(&sheet(4, 1)));
     }
 }

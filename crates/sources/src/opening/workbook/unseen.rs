@@ -8,11 +8,11 @@ use super::text::reference;
 use crate::input::InputPath;
 
 /// The maximum number of rows or columns to list.
-const NAMED: usize = 5;
+const MAX_LISTED: usize = 5;
 
 /// The differences between a sheet's data and its appearance. Rows and columns are 0-based.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Unseen {
+pub struct HiddenContent {
     /// The hidden rows that have content.
     pub(super) rows: Vec<u32>,
     pub(super) columns: Vec<u32>,
@@ -27,9 +27,9 @@ pub struct Unseen {
     pub(super) counted: Vec<(u32, u32)>,
 }
 
-impl Unseen {
+impl HiddenContent {
     /// Looks up a sheet that has been read, in the workbook with this path and SHA-256 digest.
-    pub fn of(path: &InputPath, sha256: &str, sheet: &str) -> Self {
+    pub fn lookup(path: &InputPath, sha256: &str, sheet: &str) -> Self {
         path.workbooks().unseen(sha256, sheet)
     }
 
@@ -80,8 +80,8 @@ impl Unseen {
     /// Returns one remark for each difference that the reader of a result should know about.
     pub fn remarks(&self) -> Vec<Message> {
         let some = |names: &mut dyn ExactSizeIterator<Item = String>| {
-            let more = (names.len() > NAMED).then(|| format!("… ({})", names.len()));
-            Some(names.take(NAMED).chain(more).collect::<Vec<_>>().join(", ")).filter(|names| !names.is_empty())
+            let more = (names.len() > MAX_LISTED).then(|| format!("… ({})", names.len()));
+            Some(names.take(MAX_LISTED).chain(more).collect::<Vec<_>>().join(", ")).filter(|names| !names.is_empty())
         };
         let rows = some(&mut self.rows.iter().map(|row| (u64::from(*row) + 1).to_string()));
         let columns = some(&mut self.columns.iter().map(|column| letters(*column)));

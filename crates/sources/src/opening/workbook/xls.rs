@@ -10,7 +10,7 @@ use std::io::Cursor;
 use calamine::{Reader, Xls, XlsOptions};
 use saylau_i18n::message::msg;
 
-use super::cell::text_of_owned;
+use super::cell::owned_text;
 use super::compound::Refusal::{self, Broken, TooLarge};
 use super::compound::{CUT, four, size, two, workbook};
 use super::text::{Layout, SheetText};
@@ -26,10 +26,10 @@ const CELL: u64 = 32;
 /// Removes the formulas from a workbook. Rejects one that would hang calamine, or whose strings would exceed `most`
 /// bytes.
 pub(super) fn sanitise(name: &str, content: &mut [u8], most: u64) -> Result<(), Error> {
-    let sanitised = without_formulas(content).and_then(|()| {
+    let sanitised = clear_formulas(content).and_then(|()| {
         // Sectors can be shared, so a change may affect several places. Parse the modified bytes again.
         let stream = workbook(content)?;
-        layable(&stream.bytes, most)
+        check_layout(&stream.bytes, most)
     });
     sanitised.map_err(|refusal| match refusal {
         Broken(why) => broken(name, Format::Xls, &why),
@@ -44,7 +44,7 @@ pub(super) fn read<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> 
     options.max_cells = usize::try_from(wanted.max_bytes.unwrap_or(MOST_TEXT) / CELL).unwrap_or(usize::MAX);
     let mut book = Xls::new_with_options(Cursor::new(content), options).map_err(failed)?;
     let (names, all, stream) = (book.sheet_names(), book.sheets_metadata().to_vec(), workbook(content).ok());
-    let struck = stream.as_ref().map_or_default(|stream| Struck::of(&stream.bytes));
+    let struck = stream.as_ref().map_or_default(|stream| Struck::parse(&stream.bytes));
     let read = move |sheet: &str| {
         let range = book.worksheet_range(sheet).map_err(failed)?;
         let number = names.iter().position(|other| other == sheet);
@@ -52,7 +52,7 @@ pub(super) fn read<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> 
         let (mut text, (top, left)) = (SheetText::new(wanted, layout), range.start().unwrap_or_default());
         for (row, column, cell) in range.used_cells() {
             let at = |from: u32, more: usize| from.saturating_add(u32::try_from(more).unwrap_or(u32::MAX));
-            text.put(name, at(top, row), at(left, column), &text_of_owned(cell))?;
+            text.put(name, at(top, row), at(left, column), &owned_text(cell))?;
         }
         Ok(text)
     };
@@ -67,7 +67,7 @@ struct Struck {
 }
 
 impl Struck {
-    fn of(stream: &[u8]) -> Self {
+    fn parse(stream: &[u8]) -> Self {
         let all = |wanted| {
             cells(stream, 0).map_while(Result::ok).filter(move |(sort, ..)| *sort == wanted).map(|(_, data, _)| data)
         };
@@ -116,7 +116,7 @@ fn layout(stream: &[u8], number: usize, struck: &Struck) -> Option<Layout> {
 }
 
 /// Sets the length of every formula to zero.
-fn without_formulas(content: &mut [u8]) -> Result<(), Refusal> {
+fn clear_formulas(content: &mut [u8]) -> Result<(), Refusal> {
     let stream = workbook(content)?;
     let mut lengths = Vec::new();
     let mut read = 0;
@@ -208,7 +208,7 @@ fn cells(stream: &[u8], place: usize) -> impl Iterator<Item = Result<(u16, &[u8]
 }
 
 /// Checks that the sheets do not overlap, and that the copies of their strings fit within a size limit.
-fn layable(stream: &[u8], most: u64) -> Result<(), Refusal> {
+fn check_layout(stream: &[u8], most: u64) -> Result<(), Refusal> {
     let texts: Vec<u64> = shared_texts(stream)?.into_iter().map(|(length, _)| length).collect();
     let (mut read, mut taken) = (0, 0_u64);
     for place in places(stream)? {
@@ -322,8 +322,8 @@ mod tests {
     #[test]
     fn overlapping_sheets_are_rejected() {
         let cells = [(0x0203_u16, &[0_u8; 14][..]); 20];
-        assert_eq!(layable(&stream(1, &cells), 100 * CELL), Ok(()));
-        assert_eq!(layable(&stream(9, &cells), 100 * CELL), Err(SHARED));
+        assert_eq!(check_layout(&stream(1, &cells), 100 * CELL), Ok(()));
+        assert_eq!(check_layout(&stream(9, &cells), 100 * CELL), Err(SHARED));
     }
 
     #[test]
@@ -337,7 +337,7 @@ mod tests {
         stream[4..8].copy_from_slice(&place.to_le_bytes());
         stream.splice(10..10, table);
         let taken = 50 * 3000;
-        assert_eq!((layable(&stream, taken), layable(&stream, taken - 1)), (Ok(()), Err(TooLarge)));
+        assert_eq!((check_layout(&stream, taken), check_layout(&stream, taken - 1)), (Ok(()), Err(TooLarge)));
     }
 
     #[test]
@@ -346,11 +346,11 @@ mod tests {
         formula[6..14].copy_from_slice(&7_f64.to_le_bytes());
         formula[FORMULA_LENGTH] = 18;
         let stream = stream(1, &[(FORMULA, &formula)]);
-        assert!(matches!(layable(&stream, 1 << 20), Err(Broken(_))));
+        assert!(matches!(check_layout(&stream, 1 << 20), Err(Broken(_))));
         let at = stream.len() - 4 - formula.len() + FORMULA_LENGTH;
         let mut emptied = stream.clone();
         emptied[at] = 0;
-        assert_eq!(layable(&emptied, 1 << 20), Ok(()));
+        assert_eq!(check_layout(&emptied, 1 << 20), Ok(()));
     }
 
     #[test]

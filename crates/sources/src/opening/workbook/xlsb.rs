@@ -18,7 +18,7 @@ use crate::error::Error;
 use crate::opening::Wanted;
 
 /// The limit on the bytes moved while decoding all formulas, which is a few seconds of work.
-const MOST_MOVED: u64 = 1 << 36;
+const MAX_MOVED_BYTES: u64 = 1 << 36;
 
 const ROW: u16 = 0x0000;
 const NAME: u16 = 0x0027;
@@ -27,7 +27,7 @@ const SHEET: u16 = 0x009C;
 const MERGED: u16 = 0x00B0;
 
 /// Rejects a workbook whose defined names would take too long to decode.
-pub(super) fn refuse_busy(name: &str, content: &[u8]) -> Result<(), Error> {
+pub(super) fn check_name_formulas(name: &str, content: &[u8]) -> Result<(), Error> {
     let failed = |why: &dyn std::fmt::Display| broken(name, Format::Xlsb, &why.to_string());
     let mut zip = ZipArchive::new(Cursor::new(content)).map_err(|error| failed(&error))?;
     for index in 0..zip.len() {
@@ -37,7 +37,7 @@ pub(super) fn refuse_busy(name: &str, content: &[u8]) -> Result<(), Error> {
         }
         let mut records = Vec::new();
         file.read_to_end(&mut records).map_err(|error| failed(&error))?;
-        if moved(&records) > MOST_MOVED {
+        if moved(&records) > MAX_MOVED_BYTES {
             return Err(broken(name, Format::Xlsb, &msg!("xls-names-too-long")));
         }
     }
@@ -52,7 +52,7 @@ fn moved(member: &[u8]) -> u64 {
 /// Reads a validated workbook.
 pub(super) fn read<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> Result<Library<'l>, Error> {
     let failed = move |error: XlsbError| broken(name, Format::Xlsb, &error.to_string());
-    let (mut book, mut parts) = (Xlsb::new(Cursor::new(content)).map_err(failed)?, Parts::of_binary(content, sheets));
+    let (mut book, mut parts) = (Xlsb::new(Cursor::new(content)).map_err(failed)?, Parts::from_xlsb(content, sheets));
     let all = book.sheets_metadata().to_vec();
     let read = move |sheet: &str| {
         let layout = parts.as_mut().and_then(|parts| Some(layout(&parts.cells(sheet)?))).unwrap_or_default();
@@ -164,7 +164,9 @@ mod tests {
         };
         let endless = book(8 << 20);
         assert!(endless.len() < 1 << 16, "{}", endless.len());
-        assert!(refuse_busy("book.xlsb", &endless).unwrap_err().message().contains("formulas that are too long"));
-        assert!(refuse_busy("book.xlsb", &book(16 << 10)).is_ok());
+        assert!(
+            check_name_formulas("book.xlsb", &endless).unwrap_err().message().contains("formulas that are too long")
+        );
+        assert!(check_name_formulas("book.xlsb", &book(16 << 10)).is_ok());
     }
 }

@@ -55,7 +55,7 @@ pub(super) struct Parts<'c> {
 }
 
 impl<'c> Parts<'c> {
-    pub(super) fn of(content: &'c [u8]) -> Option<Self> {
+    pub(super) fn from_xlsx(content: &'c [u8]) -> Option<Self> {
         let mut book = ZipArchive::new(Cursor::new(content)).ok()?;
         let workbook = member(&mut book, "xl/workbook.xml")?;
         let sheets = pairs(&workbook, "sheet", ("name", "id"));
@@ -75,7 +75,7 @@ impl<'c> Parts<'c> {
 
     /// Reads the parts of an `.xlsb` workbook, which has binary equivalents of the same members. `sheets` parses the
     /// sheets' relationships.
-    pub(super) fn of_binary(content: &'c [u8], sheets: fn(&[u8]) -> BTreeMap<String, String>) -> Option<Self> {
+    pub(super) fn from_xlsb(content: &'c [u8], sheets: fn(&[u8]) -> BTreeMap<String, String>) -> Option<Self> {
         let mut book = ZipArchive::new(Cursor::new(content)).ok()?;
         let sheets = sheets(&member(&mut book, "xl/workbook.bin")?);
         let targets = pairs(&member(&mut book, "xl/_rels/workbook.bin.rels")?, "Relationship", ("Id", "Target"));
@@ -94,7 +94,7 @@ impl<'c> Parts<'c> {
         let has_any =
             ["hidden=\"1", "hidden=\"t", "hidden='", "superscript", "strike", "f>"].iter().any(|word| has(&xml, word));
         let is_styled = !self.styled.texts.is_empty() || !self.styled.formats.is_empty();
-        let mut marks = if has_any || is_styled { of_sheet(&xml, &self.styled) } else { Marks::default() };
+        let mut marks = if has_any || is_styled { parse_marks(&xml, &self.styled) } else { Marks::default() };
         let merged = memmem::find(&xml, b"mergeCell ").and_then(|at| memchr::memrchr(b'<', &xml[..at]));
         marks.layout.merged = pairs(&xml[merged.unwrap_or(xml.len())..], "mergeCell", ("ref", "ref"))
             .keys()
@@ -236,7 +236,7 @@ struct Cell {
     runs: Runs,
 }
 
-fn of_sheet(xml: &[u8], styled: &Styled) -> Marks {
+fn parse_marks(xml: &[u8], styled: &Styled) -> Marks {
     let (mut marks, mut cell) = (Marks::default(), Cell::default());
     // The 1-based position of the current cell.
     let (mut row, mut column) = (0_u32, 0_u32);
