@@ -215,7 +215,7 @@ fn elections(shape: Shape, files: &[PathBuf]) -> [(&'static str, Election); 4] {
 
 /// Returns the votes of each name, or the error.
 fn count(election: &Election) -> Result<BTreeMap<String, u64>, String> {
-    let plan = election.plan(Purpose::Result, Digests::Wanted).map_err(|error| error.to_string())?;
+    let plan = election.plan(Purpose::Result, Digests::Compute).map_err(|error| error.to_string())?;
     let loaded = plan.count.map_err(|error| error.to_string())?;
     if let Some(finding) = loaded.findings.iter().find(|finding| finding.severity == Severity::Blocking) {
         return Err(format!("{} {:?}", finding.code, finding.values));

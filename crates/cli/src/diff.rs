@@ -119,7 +119,7 @@ fn diff_observer(arguments: &Arguments, files: Election, format: MessageFormat) 
     let is_referendum = election.contests.iter().all(|contest| matches!(contest.kind, ContestKind::Referendum { .. }));
     let files = if is_referendum { files.option("kind", "referendum").option("date", election.date) } else { files };
     // A subset of stations decides no outcome, so skip the checks that guard one.
-    let mut plan = files.plan(Purpose::Sums, Digests::Unseen)?;
+    let mut plan = files.plan(Purpose::Sums, Digests::Skip)?;
     let mut loaded = plan.sums()?;
     if restore_stations(&mut loaded) || format == MessageFormat::Json {
         print_row_findings(&loaded.findings, &loaded.set_aside, language, format)?;

@@ -77,7 +77,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         );
     }
     let mut plan = arguments.election_args.with_progress(&arguments.files, |election| {
-        arguments.commission.add_to(election).plan(Purpose::Draft, Digests::Unseen)
+        arguments.commission.add_to(election).plan(Purpose::Draft, Digests::Skip)
     })?;
     validate::require_second_date(&plan)?;
     let written = election_folder::write(&mut plan, out)?;

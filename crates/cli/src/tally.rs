@@ -91,8 +91,7 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
         return Err(msg!("outcome-needs-rule").into());
     }
     let purpose = if wants_outcome { Purpose::Outcome } else { Purpose::Sums };
-    let digests =
-        if wants_outcome || matches!(output_format, Format::Json) { Digests::Wanted } else { Digests::Unseen };
+    let digests = if wants_outcome || matches!(output_format, Format::Json) { Digests::Compute } else { Digests::Skip };
     let mut plan = outcome.election_args.with_progress(files, |election| election.plan(purpose, digests))?;
     if outcome.page.is_some() {
         require_second_date(&plan)?;

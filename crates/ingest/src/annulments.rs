@@ -148,7 +148,7 @@ impl Annuller<'_> {
         }
         if stations.is_empty() {
             let message = msg!("nothing-to-annul", contest = self.contest.id, place);
-            return Err(self.scope.file.complain(stated.span.clone(), message).help(msg!("hint-spell-as-results")));
+            return Err(self.scope.file.error_at(stated.span.clone(), message).help(msg!("hint-spell-as-results")));
         }
         stations.sort_by(|a, b| (&a.constituency, &a.station).cmp(&(&b.constituency, &b.station)));
         if stated.annulment.repeat_date.is_some() {
@@ -162,7 +162,7 @@ impl Annuller<'_> {
             stated.annulment.votes_again || self.done.iter().flat_map(Annulment::awaited_stations).count() > 0;
         if is_question && self.counted.is_empty() && !is_awaited && self.scope.settings.election.part.is_none() {
             let message = msg!("annulment-leaves-no-votes");
-            return Err(self.scope.file.complain(stated.span.clone(), message));
+            return Err(self.scope.file.error_at(stated.span.clone(), message));
         }
         self.done.push(Annulment { stations, ..stated.annulment.clone() });
         Ok(())

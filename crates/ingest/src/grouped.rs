@@ -12,7 +12,7 @@ use saylau_sources::coded::CodedFile;
 use saylau_sources::error::{Error, ErrorKind, Spot};
 use saylau_sources::folder::{Bytes, ReadFile};
 use saylau_sources::input::InputPath;
-use saylau_sources::opening::{Wanted, explain};
+use saylau_sources::opening::{OpenSettings, explain};
 
 use crate::Options;
 use crate::inputs::Inputs;
@@ -23,7 +23,7 @@ pub(crate) struct BallotFile {
     /// The file's location.
     pub path: InputPath,
     /// The options for opening the file, such as its encoding and delimiter.
-    pub opening: Wanted,
+    pub opening: OpenSettings,
     /// The file's text before the first data row. Its path is the file's name in the election.
     pub head: Bytes,
     /// The columns that distinguish one group of rows from another.
@@ -34,9 +34,9 @@ pub(crate) struct BallotFile {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Digests {
     /// The digests are part of the output.
-    Wanted,
+    Compute,
     /// The digests may be left empty, unless they are needed to detect duplicate files.
-    Unseen,
+    Skip,
 }
 
 /// Data passed from generating `election.toml` to loading it, so that no file is read twice.
@@ -49,7 +49,7 @@ pub(crate) struct DraftHints<'a> {
 
 impl<'a> DraftHints<'a> {
     /// Empty hints: all files are read and all digests are computed.
-    pub(crate) const NONE: Self = Self { grouped: None, coded: &[], digests: Digests::Wanted };
+    pub(crate) const NONE: Self = Self { grouped: None, coded: &[], digests: Digests::Compute };
 
     /// Creates hints from `grouped` ballots and dictionary-encoded tables. If `grouped` is present, its digest setting
     /// overrides `digests`.
@@ -59,7 +59,7 @@ impl<'a> DraftHints<'a> {
 
     /// Returns whether digests are needed for `inputs`. With several files they always are, to detect duplicate files.
     pub(crate) fn digests_for(self, inputs: &Inputs) -> Digests {
-        if inputs.files.len() > 1 { Digests::Wanted } else { self.digests }
+        if inputs.files.len() > 1 { Digests::Compute } else { self.digests }
     }
 }
 
@@ -81,7 +81,7 @@ impl Grouped {
     ///
     /// Returns an error if a file cannot be read or changes while it is read, or if the scanner's limits are exceeded.
     pub(crate) fn from_files(files: Vec<BallotFile>, options: &Options, digests: Digests) -> Result<Self, Error> {
-        let digests = if may_have_duplicates(&files) { Digests::Wanted } else { digests };
+        let digests = if may_have_duplicates(&files) { Digests::Compute } else { digests };
         let input = |BallotFile { path, opening, head, grouping }: &BallotFile| {
             let (content, unpacked) = if head.read_as.is_none() {
                 (unpacked::plain(path), None)
@@ -96,7 +96,7 @@ impl Grouped {
         let settings = Settings {
             threads: options.threads.unwrap_or(0),
             scanner: options.scanner,
-            digest: digests == Digests::Wanted,
+            digest: digests == Digests::Compute,
             ..Settings::default()
         };
         let reported = AtomicU64::new(0);

@@ -22,7 +22,7 @@ use saylau_manifest::{ElectionFile, Layout, Settings};
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::{Bytes, Folder, ReadFile};
-use saylau_sources::opening::Wanted;
+use saylau_sources::opening::OpenSettings;
 use saylau_sources::sheet::{RowPlace, Sheet, row_text};
 
 /// An input file with its opening options. Two sheets of one workbook are two input files.
@@ -31,7 +31,7 @@ pub(crate) struct InputFile {
     /// The path of the file, relative to the election folder.
     pub path: String,
     /// The options for opening the file, such as its encoding, delimiter and sheet.
-    pub opening: Wanted,
+    pub opening: OpenSettings,
 }
 
 /// All input files and the sources that read them.
@@ -72,7 +72,7 @@ impl Inputs {
                 for path in paths {
                     let file = InputFile { path: path.clone(), opening: options.with_limit(&source.opening) };
                     if !used.entry(file).or_default().insert(source_index) {
-                        return Err(election.complain(pattern.span(), msg!("source-lists-file-twice", path)));
+                        return Err(election.error_at(pattern.span(), msg!("source-lists-file-twice", path)));
                     }
                 }
             }

@@ -96,7 +96,7 @@ impl DraftHints<'_> {
     /// Returns an error under the same conditions as [`load()`].
     pub(crate) fn load(self, toml: &str, files: &[(InputPath, String)], options: &Options) -> Result<Loaded, Error> {
         with_thread_pool(options, || {
-            let folder = Folder::of_inputs(files);
+            let folder = Folder::from_inputs(files);
             let (sha256, length) = (digest(toml.as_bytes()), toml.len() as u64);
             let toml = Bytes { path: FILE.to_owned(), content: toml.into(), sha256, length, read_as: None };
             read(&folder, &toml, self, options)
@@ -116,7 +116,7 @@ pub fn load_by_profile(
     options: &Options,
 ) -> Result<Loaded, Error> {
     with_thread_pool(options, || {
-        let folder = Folder::of_inputs(files);
+        let folder = Folder::from_inputs(files);
         let names: Vec<String> = files.iter().map(|(_, name)| name.clone()).collect();
         let file = ElectionFile::named(name, profile)?;
         let mut settings = file.profile_settings(&names, &[])?;
@@ -348,7 +348,7 @@ fn require_votes_each(scope: &Scope, inputs: &Inputs, readings: &[SourceRows]) -
     let contests = tallies.filter(|tally| tally.overvoted > 0).map(|tally| tally.located.contest);
     match contests.min().and_then(|contest| scope.settings.contests[contest].missing_votes_each.clone()) {
         None => Ok(()),
-        Some(span) => Err(scope.file.complain(span, msg!("votes-each-missing")).help(msg!("hint-set-votes-each"))),
+        Some(span) => Err(scope.file.error_at(span, msg!("votes-each-missing")).help(msg!("hint-set-votes-each"))),
     }
 }
 
@@ -416,7 +416,7 @@ fn add_originals(folder: &Folder, file: &ElectionFile, sources: &mut Vec<Source>
         let (name, span) = (original.file.get_ref(), original.file.span());
         let bytes = folder.read(name).map_err(|error| error.spot_in(file, span.clone()))?;
         if bytes.sha256 != original.sha256 {
-            let error = file.complain(span, msg!("copied-file-changed", name));
+            let error = file.error_at(span, msg!("copied-file-changed", name));
             return Err(error.help(msg!("hint-restore-file")));
         }
         if sources.iter().all(|known| known.path != bytes.path) {
@@ -611,7 +611,7 @@ fn validated_acceptances(
                 return Ok(acceptance.clone());
             }
             Err(file
-                .complain(span.clone(), msg!("acceptance-unmatched", code = acceptance.code))
+                .error_at(span.clone(), msg!("acceptance-unmatched", code = acceptance.code))
                 .help(msg!("hint-remove-acceptance")))
         })
         .collect()

@@ -3,7 +3,7 @@
 use crate::below;
 use crate::below::OpenSigned;
 use saylau_sources::ballots::Scanner;
-use saylau_sources::opening::Wanted;
+use saylau_sources::opening::OpenSettings;
 
 /// Options for loading an election: threads, scanner, size limit and progress callback.
 #[derive(Clone, Copy)]
@@ -35,7 +35,7 @@ impl Default for Options<'_> {
 
 impl Options<'_> {
     /// Returns a file's opening options with the `max_bytes` limit applied.
-    pub(crate) fn with_limit(&self, opening: &Wanted) -> Wanted {
-        Wanted { max_bytes: self.max_bytes, ..opening.clone() }
+    pub(crate) fn with_limit(&self, opening: &OpenSettings) -> OpenSettings {
+        OpenSettings { max_bytes: self.max_bytes, ..opening.clone() }
     }
 }

@@ -27,12 +27,12 @@ pub(crate) fn fill_in_present(scope: &Scope, assembled: &mut Assembled) -> Resul
             if stations.next().is_some() {
                 let message = msg!("present-several-stations", constituency);
                 let help = msg!("hint-single-station");
-                return Err(scope.file.complain(span.clone(), message).help(help));
+                return Err(scope.file.error_at(span.clone(), message).help(help));
             }
             let stated = sitting.count.count.accounts.get_or_insert(Account::Present, station_figure(*present)).sum;
             if stated != *present {
                 let message = msg!("files-state-present", stated);
-                return Err(scope.file.complain(span.clone(), message).help(msg!("hint-correct-number")));
+                return Err(scope.file.error_at(span.clone(), message).help(msg!("hint-correct-number")));
             }
         }
     }

@@ -17,7 +17,7 @@ pub(crate) fn apply(file: &ElectionFile, election: &mut Election) -> Result<Vec<
             let who = candidate_label(&election.contests[index], withdrawal).ok_or_else(|| {
                 let message =
                     msg!("candidate-did-not-stand", option = withdrawal.option, constituency = withdrawal.constituency);
-                file.complain(span.clone(), message).help(msg!("hint-spell-both"))
+                file.error_at(span.clone(), message).help(msg!("hint-spell-both"))
             })?;
             let mut runoffs = election.contests.iter_mut().filter(|contest| contest.first_round() == Some(&first));
             let runoff = runoffs.find(|runoff| runoff.constituency(&withdrawal.constituency).is_some());

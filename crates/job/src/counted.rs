@@ -71,7 +71,7 @@ impl Election {
             return self.count().map(|counted| counted.reading);
         }
         let can_decide = validate::require_rule_and_date(&self.settings.choices).is_ok();
-        let mut plan = resolved.plan(if can_decide { Purpose::Outcome } else { Purpose::Sums }, Digests::Unseen)?;
+        let mut plan = resolved.plan(if can_decide { Purpose::Outcome } else { Purpose::Sums }, Digests::Skip)?;
         let reading = Reading::from_plan(&plan);
         plan.take_count().map_err(|error| Error::from(error).for_unsaved_draft())?;
         Ok(reading)
@@ -140,7 +140,7 @@ impl ResolvedElection<'_> {
             validate::require_rule_and_date(&self.settings.choices)?;
         }
         let stamps = Stamps::from_inputs(self);
-        let mut plan = self.plan(Purpose::Result, Digests::Wanted)?;
+        let mut plan = self.plan(Purpose::Result, Digests::Compute)?;
         validate::require_second_date(&plan)?;
         validate::require_voters_for_quorum(self, &plan)?;
         validate::require_complete(&plan)?;

@@ -53,7 +53,9 @@ impl EarlierState {
             .find(|(_, name)| name == TOML)
             .map_or_else(|| folder.join(TOML), |(path, _)| path.clone());
         let text = toml.read_to_string().map_err(|error| io_error(&msg!("verb-read"), &toml, &error))?;
-        Ok(saylau_ingest::Digests::Wanted.load(&text, &self.files, options).map_err(|error| error.in_folder(folder))?)
+        Ok(saylau_ingest::Digests::Compute
+            .load(&text, &self.files, options)
+            .map_err(|error| error.in_folder(folder))?)
     }
 }
 

@@ -27,7 +27,7 @@ pub(crate) fn validate(file: &ElectionFile, keys: &[StatedKey]) -> Result<(), Er
         // One private key can sign for every form of its public key, including the forms for hardware tokens.
         if let Some((other, _)) = members.iter().find(|(_, other)| other.is_of_the_same_holder(&key)) {
             let message = msg!("key-duplicate-owner", member = other);
-            return Err(file.complain(line.span(), message).help(msg!("hint-own-key")));
+            return Err(file.error_at(line.span(), message).help(msg!("hint-own-key")));
         }
         members.push((member, key));
     }
@@ -35,12 +35,12 @@ pub(crate) fn validate(file: &ElectionFile, keys: &[StatedKey]) -> Result<(), Er
 }
 
 fn parse(file: &ElectionFile, key: &Spanned<String>) -> Result<PublicKey, Error> {
-    let key_error = |message: Message| file.complain(key.span(), message).help(msg!("hint-public-key-line"));
+    let key_error = |message: Message| file.error_at(key.span(), message).help(msg!("hint-public-key-line"));
     if key.get_ref().contains("PRIVATE KEY") {
         return Err(key_error(msg!("private-key-exposed")));
     }
     PublicKey::read(key.get_ref()).map_err(|error| match error {
-        KeyError::Weak => file.complain(key.span(), error.to_message()).help(msg!("hint-new-key")),
+        KeyError::Weak => file.error_at(key.span(), error.to_message()).help(msg!("hint-new-key")),
         error => key_error(error.to_message()),
     })
 }

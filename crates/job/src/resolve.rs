@@ -91,7 +91,7 @@ impl Election {
     /// Returns an error if an option is invalid, or if an input or the profile cannot be read.
     pub fn inspect(&self) -> Result<(import::Reading, Vec<import::Question>), Error> {
         let resolved = self.resolve()?;
-        let mut request = resolved.request(Purpose::Sums, Digests::Unseen)?;
+        let mut request = resolved.request(Purpose::Sums, Digests::Skip)?;
         let mut files: Vec<_> = resolved.files.iter().filter(|path| !is_election_folder(path)).cloned().collect();
         if files.is_empty() {
             files = std::mem::take(&mut request.details.second_round);
@@ -173,13 +173,13 @@ impl ResolvedElection<'_> {
 
     /// Updates the plan to refer to the earlier results in `succession`, and returns the new count.
     pub(crate) fn apply_succession(&self, plan: &mut Plan, succession: &Succession) -> Result<Loaded, Error> {
-        let request = self.request(Purpose::Result, Digests::Wanted)?;
+        let request = self.request(Purpose::Result, Digests::Compute)?;
         Ok(plan.link_to_earlier(succession.replaces.as_deref(), &succession.earlier, &request)?)
     }
 
     /// Applies the inputs and options to the election in `folder`, and counts it.
     pub(crate) fn plan_amendment(&self, folder: &InputPath) -> Result<Plan, Error> {
-        let plan = self.plan_with(Purpose::Result, Digests::Wanted, |request| plan_folder(folder, request))?;
+        let plan = self.plan_with(Purpose::Result, Digests::Compute, |request| plan_folder(folder, request))?;
         plan.count.iter().try_for_each(|loaded| self.reject_uncounted_votes(folder, loaded))?;
         Ok(plan)
     }

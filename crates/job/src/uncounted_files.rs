@@ -14,7 +14,7 @@ use saylau_record::reading;
 use saylau_record::record::Record;
 use saylau_sources::folder::is_meant;
 use saylau_sources::input::{Entry, InputPath};
-use saylau_sources::opening::Wanted;
+use saylau_sources::opening::OpenSettings;
 use saylau_tally::finding::Source;
 use saylau_tally::mapping::{Layout, Mapping};
 use saylau_tally::text::{Language, is_of_file_manager};
@@ -150,7 +150,8 @@ impl CountedFiles {
 
 /// Returns the beginning of a file's text in lower case, or `None` if it cannot be opened as a table.
 fn sample(path: &InputPath) -> Option<String> {
-    let (opened, mut bytes) = (path.stream("", &Wanted { guesses: true, ..Wanted::default() }).ok()?, Vec::new());
+    let (opened, mut bytes) =
+        (path.stream("", &OpenSettings { guesses: true, ..OpenSettings::default() }).ok()?, Vec::new());
     opened.text.take(SAMPLE_BYTES).read_to_end(&mut bytes).ok()?;
     Some(String::from_utf8_lossy(&bytes).trim_start_matches('\u{feff}').trim_start().to_lowercase())
 }

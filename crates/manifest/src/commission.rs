@@ -40,7 +40,7 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<CommissionFormat>) -> R
     }
     let all = members.len() as u64;
     if all == 0 {
-        return Err(file.complain(table_span, msg!("commission-empty")).help(msg!("hint-add-member")));
+        return Err(file.error_at(table_span, msg!("commission-empty")).help(msg!("hint-add-member")));
     }
     let majority = Commission::majority(all);
     let must_sign = match &format.must_sign {
@@ -49,7 +49,7 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<CommissionFormat>) -> R
         Some(number) => {
             let message = msg!("must-sign-out-of-range", number = number.get_ref(), all);
             let help = msg!("hint-must-sign-range", majority, all);
-            return Err(file.complain(number.span(), message).help(help));
+            return Err(file.error_at(number.span(), message).help(help));
         }
     };
     let keys = members.iter().filter(|member| member.key.is_some()).count();
@@ -57,7 +57,7 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<CommissionFormat>) -> R
     if keys > 0 && (keys as u64) < must_sign {
         let span = format.must_sign.as_ref().map_or(table_span, Spanned::span);
         let message = msg!("too-few-keys", must_sign, keys, all);
-        return Err(file.complain(span, message).help(msg!("hint-add-keys")));
+        return Err(file.error_at(span, message).help(msg!("hint-add-keys")));
     }
     Ok(Commission { name, members, must_sign })
 }
@@ -67,10 +67,10 @@ fn member(file: &ElectionFile, format: &MemberFormat) -> Result<Member, Error> {
     if !Member::is_fit(id) {
         let message = msg!("member-id-invalid", id);
         let help = msg!("hint-member-id");
-        return Err(file.complain(format.id.span(), message).help(help));
+        return Err(file.error_at(format.id.span(), message).help(help));
     }
     Ok(Member {
-        id: Id::new(id.clone()).map_err(|error| file.complain(format.id.span(), error.to_message()))?,
+        id: Id::new(id.clone()).map_err(|error| file.error_at(format.id.span(), error.to_message()))?,
         name: file.name(&format.name)?,
         role: format.role,
         key: format.key.as_ref().map(|key| strip_key_comment(key.get_ref())),
@@ -84,10 +84,10 @@ fn check_duplicate_member(
     others: &[Member],
 ) -> Result<(), Error> {
     if others.iter().any(|other| other.id == new.id) {
-        return Err(file.complain(format.id.span(), msg!("member-listed-twice", member = new.id)));
+        return Err(file.error_at(format.id.span(), msg!("member-listed-twice", member = new.id)));
     }
     if new.role == Role::Chairperson && others.iter().any(|other| other.role == new.role) {
-        return Err(file.complain(format.id.span(), msg!("second-chairperson")));
+        return Err(file.error_at(format.id.span(), msg!("second-chairperson")));
     }
     Ok(())
 }

@@ -26,7 +26,7 @@ pub(super) fn read(
     parties: &[Party],
 ) -> Result<(Vec<Contest>, Vec<ContestSettings>), Error> {
     if format.contest.is_empty() {
-        return Err(file.complain(format.id.span(), msg!("no-contests")).help(msg!("hint-add-contest")));
+        return Err(file.error_at(format.id.span(), msg!("no-contests")).help(msg!("hint-add-contest")));
     }
     let mut contests: Vec<Contest> = Vec::new();
     let mut settings = Vec::new();
@@ -34,7 +34,7 @@ pub(super) fn read(
         let (read, setting) = read_contest(file, contest, format, parties)?;
         if contests.iter().any(|other| other.id == read.id) {
             let span = contest.get_ref().id.span();
-            return Err(file.complain(span, msg!("contest-listed-twice", contest = read.id)));
+            return Err(file.error_at(span, msg!("contest-listed-twice", contest = read.id)));
         }
         ranked::check(file, &read, contest.get_ref(), format)?;
         contests.push(read);
@@ -63,7 +63,7 @@ fn read_contest(
     }
     if let Some(entitled) = format.entitled.as_ref().filter(|_| constituencies != Constituencies::Nation) {
         return Err(file
-            .complain(entitled.span(), msg!("voters-per-constituency"))
+            .error_at(entitled.span(), msg!("voters-per-constituency"))
             .help(msg!("hint-entitled-per-constituency")));
     }
     let listed = match constituencies {
@@ -123,11 +123,11 @@ pub(super) fn nation(entitled: Option<u64>, options: Vec<BallotOption>) -> Const
 fn options_as_found(file: &ElectionFile, format: &ContestFormat, kind: &ContestKind) -> Result<bool, Error> {
     let Some(as_found) = &format.options else { return Ok(false) };
     if is_question(kind) {
-        return Err(file.complain(as_found.span(), msg!("yes-answer-unknown")).help(msg!("hint-list-answers")));
+        return Err(file.error_at(as_found.span(), msg!("yes-answer-unknown")).help(msg!("hint-list-answers")));
     }
     match format.constituency.iter().find_map(|constituency| constituency.option.first()) {
         Some(option) => {
-            Err(file.complain(option.id.span(), msg!("options-listed-and-found")).help(msg!("hint-remove-as-found")))
+            Err(file.error_at(option.id.span(), msg!("options-listed-and-found")).help(msg!("hint-remove-as-found")))
         }
         None => Ok(true),
     }
@@ -146,7 +146,7 @@ fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFor
             }
         }
         Kind::Majilis => {
-            let error = file.complain(format.kind.span(), msg!("majilis-two-contests"));
+            let error = file.error_at(format.kind.span(), msg!("majilis-two-contests"));
             return Err(error.help(msg!("hint-expected-one-of", known = "majilis-list, majilis-constituency")));
         }
         Kind::MajilisConstituency => ContestKind::MajilisConstituency,
@@ -162,7 +162,7 @@ fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFor
         },
         Kind::Custom => {
             let missing = || {
-                let error = file.complain(format.kind.span(), msg!("custom-rule-missing"));
+                let error = file.error_at(format.kind.span(), msg!("custom-rule-missing"));
                 error.help(msg!("hint-add-rule"))
             };
             let each_has_seats =
@@ -172,19 +172,19 @@ fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFor
         }
     };
     if let (Some(amends), false) = (&format.amends_constitution, matches!(kind, ContestKind::Referendum { .. })) {
-        return Err(file.complain(amends.span(), msg!("amendment-needs-referendum")).help(msg!("hint-remove-amends")));
+        return Err(file.error_at(amends.span(), msg!("amendment-needs-referendum")).help(msg!("hint-remove-amends")));
     }
     if let (Some(announced), false) = (&format.announced_regions, matches!(kind, ContestKind::Referendum { .. })) {
         return Err(file
-            .complain(announced.span(), msg!("regions-need-referendum"))
+            .error_at(announced.span(), msg!("regions-need-referendum"))
             .help(msg!("hint-remove-announced-regions")));
     }
     if let (Some(level), false) = (&format.level, matches!(kind, ContestKind::Maslikhat { .. })) {
-        return Err(file.complain(level.span(), msg!("level-needs-maslikhat")).help(msg!("hint-remove-level")));
+        return Err(file.error_at(level.span(), msg!("level-needs-maslikhat")).help(msg!("hint-remove-level")));
     }
     match &format.rule {
         None => Ok(kind),
-        Some(rule) => Err(file.complain(rule.span(), msg!("rule-set-by-law")).help(msg!("hint-remove-rule"))),
+        Some(rule) => Err(file.error_at(rule.span(), msg!("rule-set-by-law")).help(msg!("hint-remove-rule"))),
     }
 }
 
@@ -193,17 +193,17 @@ const MAJILIS: Message = msg!("majilis-not-kurultai");
 
 /// Returns the error for the party lists of a chamber that is not elected on that date.
 fn wrong_chamber(file: &ElectionFile, format: &ContestFormat, elected: Message, kind: &str) -> Error {
-    file.complain(format.kind.span(), elected).help(msg!("hint-set-kind", kind))
+    file.error_at(format.kind.span(), elected).help(msg!("hint-set-kind", kind))
 }
 
 /// Returns the number of votes per voter. Only a custom rule allows several, because no supported law does.
 fn votes_each(file: &ElectionFile, format: &ContestFormat, kind: &ContestKind) -> Result<u64, Error> {
     let Some(votes) = &format.votes_each else { return Ok(1) };
     match (votes.get_ref(), kind) {
-        (0, _) => Err(file.complain(votes.span(), msg!("votes-each-zero"))),
+        (0, _) => Err(file.error_at(votes.span(), msg!("votes-each-zero"))),
         (1, _) => Ok(1),
         (_, ContestKind::Custom(rule)) if !matches!(rule, CustomRule::Question { .. }) => Ok(*votes.get_ref()),
-        _ => Err(file.complain(votes.span(), msg!("votes-each-fixed")).help(msg!("hint-remove-votes-each"))),
+        _ => Err(file.error_at(votes.span(), msg!("votes-each-fixed")).help(msg!("hint-remove-votes-each"))),
     }
 }
 
@@ -216,7 +216,7 @@ fn announced_regions(file: &ElectionFile, format: &ContestFormat) -> Result<Opti
     let Some(announced) = &format.announced_regions else { return Ok(None) };
     let AnnouncedRegionsFormat { with_majority, of, source } = announced.get_ref();
     if with_majority.get_ref() > of {
-        return Err(file.complain(with_majority.span(), msg!("announced-regions-too-many", of)));
+        return Err(file.error_at(with_majority.span(), msg!("announced-regions-too-many", of)));
     }
     let source = file.statement(&msg!("noun-source"), source)?;
     Ok(Some(AnnouncedRegions { with_majority: *with_majority.get_ref(), of: *of, source }))
@@ -229,22 +229,22 @@ fn constituency_source(file: &ElectionFile, format: &ContestFormat) -> Result<Co
         matches!(format.kind.get_ref(), Kind::President | Kind::MajilisList | Kind::KurultaiList | Kind::Referendum);
     match (listed, as_found) {
         (Some(span), None) | (None, Some(span)) if is_nationwide => {
-            Err(file.complain(span, msg!("kind-is-nationwide")))
+            Err(file.error_at(span, msg!("kind-is-nationwide")))
         }
-        (Some(_), Some(span)) => Err(file.complain(span, msg!("constituencies-listed-and-found"))),
+        (Some(_), Some(span)) => Err(file.error_at(span, msg!("constituencies-listed-and-found"))),
         (Some(_), None) => Ok(Constituencies::Listed),
         (None, Some(_)) => Ok(Constituencies::AsFound),
         (None, None) if is_nationwide || matches!(format.kind.get_ref(), Kind::Custom | Kind::Akim) => {
             Ok(Constituencies::Nation)
         }
         (None, None) => {
-            Err(file.complain(format.kind.span(), msg!("constituencies-missing")).help(msg!("hint-add-constituencies")))
+            Err(file.error_at(format.kind.span(), msg!("constituencies-missing")).help(msg!("hint-add-constituencies")))
         }
     }
 }
 
 fn no_options(file: &ElectionFile, format: &ContestFormat) -> Error {
-    file.complain(format.id.span(), msg!("contest-has-no-options")).help(msg!("hint-add-options"))
+    file.error_at(format.id.span(), msg!("contest-has-no-options")).help(msg!("hint-add-options"))
 }
 
 fn read_constituencies(
@@ -258,11 +258,11 @@ fn read_constituencies(
     for format in &contest.constituency {
         let read = read_constituency(file, format, kind, shared, (election, parties))?;
         if !ids.insert(read.id.clone()) {
-            return Err(file.complain(format.id.span(), msg!("constituency-listed-twice", constituency = read.id)));
+            return Err(file.error_at(format.id.span(), msg!("constituency-listed-twice", constituency = read.id)));
         }
         if read.options.is_empty() && contest.options.is_none() {
             return Err(file
-                .complain(format.id.span(), msg!("constituency-has-no-options", constituency = read.id))
+                .error_at(format.id.span(), msg!("constituency-has-no-options", constituency = read.id))
                 .help(msg!("hint-add-constituency-options")));
         }
         constituencies.push(read);
@@ -305,11 +305,11 @@ fn read_options(
     for format in formats {
         let id = file.id(&format.id)?;
         if !ids.insert(id.clone()) {
-            return Err(file.complain(format.id.span(), msg!("option-listed-twice", id)));
+            return Err(file.error_at(format.id.span(), msg!("option-listed-twice", id)));
         }
         if Account::from_name(id.as_str()).is_some() {
             return Err(file
-                .complain(format.id.span(), msg!("option-id-reserved", id))
+                .error_at(format.id.span(), msg!("option-id-reserved", id))
                 .help(msg!("hint-rename-option")));
         }
         check_option(file, format, kind, &options)?;
@@ -329,7 +329,7 @@ fn check_option(
     before: &[BallotOption],
 ) -> Result<(), Error> {
     let id = format.id.get_ref();
-    let error_here = |message: Message| Err(file.complain(format.id.span(), message));
+    let error_here = |message: Message| Err(file.error_at(format.id.span(), message));
     let answer = matches!(format.role, Role::Yes | Role::No);
     if is_question(kind) != answer {
         return if answer {
@@ -363,7 +363,7 @@ fn check_roles(
         false if lacks(Role::Contender) && lacks(Role::WriteIn) => msg!("nobody-electable"),
         _ => return Ok(()),
     };
-    Err(file.complain(last.id.span(), message))
+    Err(file.error_at(last.id.span(), message))
 }
 
 fn is_question(kind: &ContestKind) -> bool {
@@ -379,7 +379,7 @@ fn read_round(file: &ElectionFile, format: &ContestFormat) -> Result<Round, Erro
             dropped_out: format.dropped_out.iter().map(|out| read_dropped_out(file, out)).collect::<Result<_, _>>()?,
         }),
         (1, Some(follows)) => {
-            Err(file.complain(follows.span(), msg!("follows-needs-second-round")).help(msg!("hint-set-round")))
+            Err(file.error_at(follows.span(), msg!("follows-needs-second-round")).help(msg!("hint-set-round")))
         }
         (2, None) => match format.dropped_out.first() {
             Some(first) => Err(needs_first_round(file, first.option.span())),
@@ -387,13 +387,13 @@ fn read_round(file: &ElectionFile, format: &ContestFormat) -> Result<Round, Erro
         },
         _ => {
             let span = format.round.span().unwrap_or(format.id.span());
-            Err(file.complain(span, msg!("round-out-of-range")))
+            Err(file.error_at(span, msg!("round-out-of-range")))
         }
     }
 }
 
 fn needs_first_round(file: &ElectionFile, span: std::ops::Range<usize>) -> Error {
-    file.complain(span, msg!("lone-second-round")).help(msg!("hint-add-follows"))
+    file.error_at(span, msg!("lone-second-round")).help(msg!("hint-add-follows"))
 }
 
 /// Validates the date of a second round.
@@ -403,11 +403,11 @@ fn runoff_date(file: &ElectionFile, format: &ContestFormat, election: &ElectionF
         return Err(needs_first_round(file, raw.span()));
     }
     if format.follows.is_none() {
-        return Err(file.complain(raw.span(), msg!("date-needs-second-round")));
+        return Err(file.error_at(raw.span(), msg!("date-needs-second-round")));
     }
     let (first, second) = (file.date(&election.date)?, file.date(raw)?);
     if second < first {
-        return Err(file.complain(raw.span(), msg!("second-round-too-early", first)));
+        return Err(file.error_at(raw.span(), msg!("second-round-too-early", first)));
     }
     Ok(Some(second))
 }
@@ -427,7 +427,7 @@ fn check_round(file: &ElectionFile, format: &ContestFormat, contests: &[Contest]
         .find(|contest| contest.id.as_str() == format.id.get_ref())
         .is_some_and(|second| std::mem::discriminant(&second.kind) == std::mem::discriminant(&first.kind));
     if first.round != Round::First || !same_kind {
-        return Err(file.complain(follows.span(), msg!("not-first-round", contest = first.id)));
+        return Err(file.error_at(follows.span(), msg!("not-first-round", contest = first.id)));
     }
     for out in &format.dropped_out {
         let Some(constituency) = first.constituencies.iter().find(|one| one.id.as_str() == out.constituency.get_ref())

@@ -32,7 +32,7 @@ pub(super) fn decisions(
                 && among(other) == among(&decision)
         });
         if is_duplicate {
-            return Err(file.complain(format.question.span(), msg!("decision-duplicate")));
+            return Err(file.error_at(format.question.span(), msg!("decision-duplicate")));
         }
         decisions.push(decision);
     }
@@ -49,22 +49,22 @@ fn read(
     let (contest, settings) = (&election.contests[position], &contests[position]);
     let question = *format.question.get_ref();
     if question == QuestionKind::MissingFigure {
-        return Err(file.complain(format.question.span(), msg!("decision-for-missing-figure")));
+        return Err(file.error_at(format.question.span(), msg!("decision-for-missing-figure")));
     }
     if question == QuestionKind::Reading && format.by == DecisionKind::Lot {
         return Err(file
-            .complain(format.question.span(), msg!("lot-for-legal-question"))
+            .error_at(format.question.span(), msg!("lot-for-legal-question"))
             .help(msg!("hint-record-ruling")));
     }
     let constituency = constituency(file, format, contest, settings)?;
     let among = names(file, &format.among)?;
     let chosen = names(file, &format.chosen)?;
     if among.is_empty() || chosen.is_empty() {
-        return Err(file.complain(format.question.span(), msg!("decision-incomplete")));
+        return Err(file.error_at(format.question.span(), msg!("decision-incomplete")));
     }
     if let Some(unknown_option) = format.chosen.iter().find(|one| among.iter().all(|id| id.as_str() != one.get_ref())) {
         return Err(
-            file.complain(unknown_option.span(), msg!("decision-chose-outsider", name = unknown_option.get_ref()))
+            file.error_at(unknown_option.span(), msg!("decision-chose-outsider", name = unknown_option.get_ref()))
         );
     }
     // Options from the input files are not known yet. A decision that answers no question is rejected after the count.
@@ -118,7 +118,7 @@ fn constituency(
 ) -> Result<Id, Error> {
     match (&format.constituency, settings.constituencies) {
         (None, Constituencies::Nation) => Ok(Id::nation()),
-        (None, _) => Err(file.complain(format.contest.span(), msg!("decision-constituency-missing"))),
+        (None, _) => Err(file.error_at(format.contest.span(), msg!("decision-constituency-missing"))),
         (Some(name), Constituencies::AsFound) => file.id(name),
         (Some(name), _) => contest
             .constituencies
@@ -136,7 +136,7 @@ fn names(file: &ElectionFile, names: &[Spanned<String>]) -> Result<Vec<Id>, Erro
     for name in names {
         let id = file.id(name)?;
         if ids.contains(&id) {
-            return Err(file.complain(name.span(), msg!("named-twice", id)));
+            return Err(file.error_at(name.span(), msg!("named-twice", id)));
         }
         ids.push(id);
     }
@@ -163,7 +163,7 @@ pub(super) fn acceptances(
         let key = |one: &Acceptance| (one.code.clone(), one.contest.clone(), one.station.clone());
         if acceptances.iter().any(|(_, other)| key(other) == key(&acceptance)) {
             let message = msg!("accepted-twice", code = acceptance.code);
-            return Err(file.complain(format.code.span(), message).help(msg!("hint-keep-one-acceptance")));
+            return Err(file.error_at(format.code.span(), message).help(msg!("hint-keep-one-acceptance")));
         }
         acceptances.push((format.code.span(), acceptance));
     }

@@ -281,21 +281,21 @@ pub(super) fn read(context: &SourceContext, format: Spanned<DescribedFormat>) ->
     let columns_span = format.columns.span();
     let columns = format.columns.into_inner();
     let Some(files) = format.files else {
-        return Err(file.complain(span, msg!("source-files-missing")).help(msg!("hint-add-files")));
+        return Err(file.error_at(span, msg!("source-files-missing")).help(msg!("hint-add-files")));
     };
     let contest = context.select_contest(span, format.contest.as_ref(), columns.contest.as_ref())?;
     let skips_other_contests = context.skips_other_contests(format.other_contests.as_ref(), &contest)?;
     context.check_constituency(columns_span.clone(), columns.constituency.as_ref(), &contest)?;
     match (&columns.choice, &columns.votes) {
         (Some(choice), None) => {
-            return Err(file.complain(choice.0[0].span(), msg!("choice-without-votes")).help(msg!("hint-add-votes")));
+            return Err(file.error_at(choice.0[0].span(), msg!("choice-without-votes")).help(msg!("hint-add-votes")));
         }
         (None, Some(votes)) => {
-            return Err(file.complain(votes.0[0].span(), msg!("votes-without-choice")).help(msg!("hint-add-choice")));
+            return Err(file.error_at(votes.0[0].span(), msg!("votes-without-choice")).help(msg!("hint-add-choice")));
         }
         (None, None) if format.figures.is_empty() => {
             return Err(file
-                .complain(columns_span, msg!("source-figures-missing"))
+                .error_at(columns_span, msg!("source-figures-missing"))
                 .help(msg!("hint-add-choice-and-votes")));
         }
         _ => {}

@@ -237,7 +237,7 @@ fn contest_selector(
     match (layout, columns) {
         (Name::Cvr | Name::Form, None) => Ok(ContestSelector::File),
         (Name::Cvr | Name::Form, Some(columns)) => {
-            let error = context.file.complain(columns.0[0].span(), msg!("key-unused-in-layout", key = "contest"));
+            let error = context.file.error_at(columns.0[0].span(), msg!("key-unused-in-layout", key = "contest"));
             Err(error.help(msg!("hint-source-contests")))
         }
         _ => context.select_contest(span, contest, columns),
@@ -248,12 +248,12 @@ fn check_station((context, columns): TableContext, kind: Kind, is_named: bool) -
     if is_named || (kind == Kind::Ballots && context.register.is_none()) {
         return Ok(());
     }
-    Err(context.file.complain(columns, msg!("source-station-missing")))
+    Err(context.file.error_at(columns, msg!("source-station-missing")))
 }
 
 /// Returns the error for a key that is missing from `[source.columns]`.
 fn missing_column((context, columns): TableContext, key: &str) -> Error {
-    context.file.complain(columns, msg!("layout-column-missing", key))
+    context.file.error_at(columns, msg!("layout-column-missing", key))
 }
 
 /// Returns the error for a layout that is not valid for `kind`.
@@ -262,5 +262,5 @@ pub(crate) fn kind_mismatch(file: &ElectionFile, kind: Kind, layout: Range<usize
         Kind::Protocols => msg!("protocol-layouts"),
         Kind::Ballots => msg!("ballot-layouts"),
     };
-    file.complain(layout, msg!("layout-of-other-kind", layouts))
+    file.error_at(layout, msg!("layout-of-other-kind", layouts))
 }

@@ -294,7 +294,7 @@ impl ElectionFile {
             return Ok(digest);
         }
         let help = msg!("hint-digest-format");
-        Err(self.complain(raw.span(), msg!("invalid-digest", of)).help(help))
+        Err(self.error_at(raw.span(), msg!("invalid-digest", of)).help(help))
     }
 
     /// Validates `secrecy.together`. The stations need not exist, because their protocols may not have arrived yet.
@@ -302,7 +302,7 @@ impl ElectionFile {
         let mut seen = BTreeSet::new();
         let mut read = Vec::new();
         for list in lists {
-            let error_here = |message: Message| self.complain(list.span(), message);
+            let error_here = |message: Message| self.error_at(list.span(), message);
             if list.get_ref().len() < 2 {
                 return Err(error_here(msg!("merged-row-too-short")).help(msg!("hint-list-merged-stations")));
             }
@@ -323,10 +323,10 @@ impl ElectionFile {
         // Cells are compared with identifiers exactly, so identifiers that look equal must be equal.
         let is_hidden = |c: char| !c.is_control() && (is_control(c) || is_invisible(c));
         self.reject_characters(id.span(), &msg!("noun-identifier"), text, is_hidden)?;
-        let read = Id::new(text).map_err(|error| self.complain(id.span(), error.to_message()))?;
+        let read = Id::new(text).map_err(|error| self.error_at(id.span(), error.to_message()))?;
         if text.trim() != text {
             let message = msg!("identifier-whitespace", text);
-            return Err(self.complain(id.span(), message).help(msg!("hint-remove-whitespace")));
+            return Err(self.error_at(id.span(), message).help(msg!("hint-remove-whitespace")));
         }
         Ok(read)
     }
@@ -342,7 +342,7 @@ impl ElectionFile {
         match text.chars().find(|c| is_rejected(*c)) {
             Some(character) => {
                 let message = msg!("invisible-character", what, code = format_args!("{:04X}", u32::from(character)));
-                Err(self.complain(span, message).help(msg!("hint-retype-text")))
+                Err(self.error_at(span, message).help(msg!("hint-retype-text")))
             }
             None => Ok(()),
         }
@@ -363,7 +363,7 @@ impl ElectionFile {
         for value in [&text.kk, &text.ru, &text.en].into_iter().flatten() {
             if !value.chars().any(char::is_alphanumeric) {
                 let message = msg!("placeholder-text", value = value.trim(), what);
-                return Err(self.complain(statement.span(), message).help(msg!("hint-replace-placeholder", what)));
+                return Err(self.error_at(statement.span(), message).help(msg!("hint-replace-placeholder", what)));
             }
             let is_rejected = |c: char| is_control(c) && !matches!(c, '\n' | '\r' | '\t');
             self.reject_characters(statement.span(), &msg!("noun-text"), value, is_rejected)?;
@@ -376,7 +376,7 @@ impl ElectionFile {
     }
 
     fn date(&self, date: &Spanned<Datetime>) -> Result<Date, Error> {
-        let error = |message: Message| self.complain(date.span(), message).help(msg!("hint-write-date"));
+        let error = |message: Message| self.error_at(date.span(), message).help(msg!("hint-write-date"));
         let raw = date.get_ref();
         match (raw.date, raw.time, raw.offset) {
             (Some(day), None, None) => {
@@ -392,7 +392,7 @@ impl ElectionFile {
         for region in &format.region {
             let id = self.id(&region.id)?;
             if regions.iter().any(|other| other.id == id) {
-                return Err(self.complain(region.id.span(), msg!("region-listed-twice", id)));
+                return Err(self.error_at(region.id.span(), msg!("region-listed-twice", id)));
             }
             regions.push(Region { name: self.name_or(region.name.as_ref(), &id)?, id });
         }
@@ -403,7 +403,7 @@ impl ElectionFile {
     fn stations(&self, format: &format::ElectionFormat) -> Result<Option<u64>, Error> {
         let per_region: Vec<_> = format.region.iter().filter_map(|region| region.stations.as_ref()).collect();
         let Some(stated) = format.stations.as_ref().or(per_region.first().copied()) else { return Ok(None) };
-        let error_here = |message: Message, help: Message| Err(self.complain(stated.span(), message).help(help));
+        let error_here = |message: Message, help: Message| Err(self.error_at(stated.span(), message).help(help));
         if format.register.is_some() {
             return error_here(msg!("stations-set-by-register"), msg!("hint-remove-stations"));
         }
@@ -432,10 +432,10 @@ impl ElectionFile {
             Some(stations) if *reported.get_ref() <= stations => Ok(Some(*reported.get_ref())),
             Some(stations) => {
                 let message = msg!("reported-exceeds-stations", reported = reported.get_ref(), stations);
-                Err(self.complain(reported.span(), message).help(msg!("hint-correct-numbers")))
+                Err(self.error_at(reported.span(), message).help(msg!("hint-correct-numbers")))
             }
             None => {
-                Err(self.complain(reported.span(), msg!("reported-needs-stations")).help(msg!("hint-add-stations")))
+                Err(self.error_at(reported.span(), msg!("reported-needs-stations")).help(msg!("hint-add-stations")))
             }
         }
     }
@@ -446,7 +446,7 @@ impl ElectionFile {
         let mut known: Vec<&str> = known.into_iter().map(Id::as_str).collect();
         let mut seen = BTreeSet::new();
         known.retain(|name| seen.insert(*name));
-        let error = self.complain(name.span(), msg!("item-not-found", what, name = name.get_ref()));
+        let error = self.error_at(name.span(), msg!("item-not-found", what, name = name.get_ref()));
         let meant = did_you_mean(name.get_ref(), known.iter().copied());
         if known.is_empty() { error } else { error.help(msg!("hint-known-values", meant, names = known.join(", "))) }
     }

@@ -25,15 +25,15 @@ pub(super) fn check(
         ("follows", format.follows.span()),
     ];
     if let Some((key, span)) = keys.into_iter().find_map(|(key, span)| Some((key, span?))) {
-        return Err(file.complain(span, msg!("key-unused-in-ranked", key)).help(msg!("hint-remove-or-change-rule")));
+        return Err(file.error_at(span, msg!("key-unused-in-ranked", key)).help(msg!("hint-remove-or-change-rule")));
     }
     let parts = election.part.span().or_else(|| election.below.first().map(|below| below.result.span()));
     if let Some(span) = parts {
-        return Err(file.complain(span, msg!("ranked-from-parts")).help(msg!("hint-ranked-single-manifest")));
+        return Err(file.error_at(span, msg!("ranked-from-parts")).help(msg!("hint-ranked-single-manifest")));
     }
     let mut options = format.constituency.iter().flat_map(|constituency| &constituency.option).chain(&format.option);
     match options.find(|option| option.role == Role::AgainstAll) {
-        Some(option) => Err(file.complain(option.id.span(), msg!("ranked-against-all")).help(msg!("hint-remove-role"))),
+        Some(option) => Err(file.error_at(option.id.span(), msg!("ranked-against-all")).help(msg!("hint-remove-role"))),
         None => Ok(()),
     }
 }

@@ -1,7 +1,7 @@
 //! The source that reads the `results.csv` of a lower commission.
 
 use saylau_sources::column_name::ColumnName;
-use saylau_sources::opening::Wanted;
+use saylau_sources::opening::OpenSettings;
 use saylau_sources::row_rules::{Cells, RowRules};
 use saylau_tally::mapping;
 use toml::Spanned;
@@ -21,7 +21,7 @@ impl SourceSettings {
         let column = |name: &str| Spanned::new(file.span(), ColumnName::Header(name.to_owned()));
         Self {
             files: vec![file.clone()],
-            opening: Wanted::default(),
+            opening: OpenSettings::default(),
             header_rows: 1,
             rules: RowRules { cells: Cells::Apostrophe, of_stations: true, ..RowRules::default() },
             purpose: Purpose::Count,

@@ -36,7 +36,7 @@ pub(super) fn numbers(file: &ElectionFile, format: Option<&Spanned<NumbersFormat
         share: format.get_ref().share,
     };
     if numbers.thousands.is_some() && numbers.thousands == numbers.decimal {
-        return Err(file.complain(format.span(), msg!("same-separator")));
+        return Err(file.error_at(format.span(), msg!("same-separator")));
     }
     Ok(numbers)
 }
@@ -53,7 +53,7 @@ fn separator_char(
         (Some(letter), None) if allowed.contains(&letter) => Ok(Some(letter)),
         _ => {
             let listed = allowed.iter().map(|letter| format!("\"{letter}\"")).collect::<Vec<_>>().join(", ");
-            Err(file.complain(mark.span(), msg!("invalid-number-mark", listed)))
+            Err(file.error_at(mark.span(), msg!("invalid-number-mark", listed)))
         }
     }
 }
@@ -70,12 +70,12 @@ fn skip_rule(file: &ElectionFile, rule: Spanned<SkipFormat>) -> Result<SkipRule,
         (None, Some(starts), None) => CellMatcher::StartsWith(texts(starts).collect()),
         (None, None, Some(true)) => CellMatcher::Empty,
         _ => {
-            return Err(file.complain(span, msg!("skip-rule-invalid")).help(msg!("hint-several-skip-rules")));
+            return Err(file.error_at(span, msg!("skip-rule-invalid")).help(msg!("hint-several-skip-rules")));
         }
     };
     if matches!(&fits, CellMatcher::Equals(texts) | CellMatcher::EqualsInOneLine(texts) | CellMatcher::StartsWith(texts) if texts.iter().any(String::is_empty))
     {
-        return Err(file.complain(span, msg!("skip-text-empty")).help(msg!("hint-use-empty")));
+        return Err(file.error_at(span, msg!("skip-text-empty")).help(msg!("hint-use-empty")));
     }
     Ok(SkipRule { column, fits })
 }

@@ -20,7 +20,7 @@ use crate::revision::{self, SourceFlags};
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::Error;
 use saylau_sources::form::Form;
-use saylau_sources::opening::{Encoding, Wanted};
+use saylau_sources::opening::{Encoding, OpenSettings};
 use saylau_sources::row_rules::RowRules;
 use saylau_sources::sheet::Shape;
 
@@ -29,7 +29,7 @@ pub struct RegisterSettings {
     /// The file.
     pub file: Spanned<String>,
     /// How to open the file, including its delimiter.
-    pub opening: Wanted,
+    pub opening: OpenSettings,
     /// The number of header rows.
     pub header_rows: u64,
     /// The rows to skip, and the number format.
@@ -52,7 +52,7 @@ pub struct SourceSettings {
     /// The names or patterns of its files.
     pub files: Vec<Spanned<String>>,
     /// How to open the files, including their delimiter.
-    pub opening: Wanted,
+    pub opening: OpenSettings,
     /// The number of header rows.
     pub header_rows: u64,
     /// The rows to skip, and the number format.
@@ -239,7 +239,7 @@ fn read_register(
         for contest in each.keys() {
             let position = file.contest(contest, election)?;
             if contests[position].constituencies == Constituencies::Nation {
-                return Err(file.complain(contest.span(), msg!("contest-is-nationwide")));
+                return Err(file.error_at(contest.span(), msg!("contest-is-nationwide")));
             }
         }
     }
@@ -264,8 +264,8 @@ pub(super) fn open_options(
     member: Option<String>,
     sheet: Option<String>,
     delimiter: DelimiterFormat,
-) -> Wanted {
-    Wanted { encoding, member, sheet, delimiter: delimiter.byte(), ..Wanted::default() }
+) -> OpenSettings {
+    OpenSettings { encoding, member, sheet, delimiter: delimiter.byte(), ..OpenSettings::default() }
 }
 
 /// The parts of the election that are needed to validate its sources.
@@ -292,11 +292,11 @@ impl SourceContext<'_> {
         columns: Option<&OneOrMany<ColumnName>>,
     ) -> Result<ContestSelector, Error> {
         match (contest, columns) {
-            (Some(_), Some(columns)) => Err(self.file.complain(columns.0[0].span(), msg!("contest-named-and-column"))),
+            (Some(_), Some(columns)) => Err(self.file.error_at(columns.0[0].span(), msg!("contest-named-and-column"))),
             (Some(name), None) => Ok(ContestSelector::Fixed(self.file.contest(name, self.election)?)),
             (None, Some(columns)) => Ok(ContestSelector::Columns(columns.0.clone())),
             (None, None) => {
-                Err(self.file.complain(span, msg!("source-contest-missing")).help(msg!("hint-source-contest")))
+                Err(self.file.error_at(span, msg!("source-contest-missing")).help(msg!("hint-source-contest")))
             }
         }
     }
@@ -309,7 +309,7 @@ impl SourceContext<'_> {
     ) -> Result<bool, Error> {
         match others {
             Some(others) if !matches!(contest, ContestSelector::Columns(_)) => {
-                Err(self.file.complain(others.span(), msg!("other-contests-needs-column")))
+                Err(self.file.error_at(others.span(), msg!("other-contests-needs-column")))
             }
             others => Ok(others.is_some()),
         }
@@ -334,11 +334,11 @@ impl SourceContext<'_> {
         let nation = self.contests[position].constituencies == Constituencies::Nation;
         match constituency {
             Some(column) if nation => {
-                Err(self.file.complain(column.span(), msg!("contest-without-constituencies", id)))
+                Err(self.file.error_at(column.span(), msg!("contest-without-constituencies", id)))
             }
             None if !nation && !registered && !only_one => Err(self
                 .file
-                .complain(columns_span, msg!("station-constituencies-missing", id))
+                .error_at(columns_span, msg!("station-constituencies-missing", id))
                 .help(msg!("hint-constituency-column"))),
             _ => Ok(()),
         }
@@ -394,7 +394,7 @@ impl SourceContext<'_> {
             let is_single_contest = !matches!(contest, ContestSelector::File) || self.contests.len() == 1;
             if is_single_contest && is_known(spelling.get_ref()) && spelling.get_ref() != meaning.get_ref() {
                 let message = msg!("alias-is-identifier", spelling = spelling.get_ref());
-                return Err(self.file.complain(spelling.span(), message));
+                return Err(self.file.error_at(spelling.span(), message));
             }
             choices.insert(spelling.get_ref().clone(), meaning.get_ref().clone());
         }
@@ -436,7 +436,7 @@ fn require_listed_options(
         {
             let id = &election.contests[index].id;
             return Err(file
-                .complain(source.columns_span.clone(), msg!("layout-needs-options", id))
+                .error_at(source.columns_span.clone(), msg!("layout-needs-options", id))
                 .help(msg!("hint-list-options")));
         }
     }
@@ -458,7 +458,7 @@ fn check_double_counting(file: &ElectionFile, sources: &[SourceSettings], electi
         if other.is_some() {
             let id = &election.contests[contest].id;
             return Err(file
-                .complain(source.columns_span.clone(), msg!("source-counted-twice", id))
+                .error_at(source.columns_span.clone(), msg!("source-counted-twice", id))
                 .help(msg!("hint-use-check")));
         }
     }

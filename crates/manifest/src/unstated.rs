@@ -34,11 +34,11 @@ pub(super) fn read(file: &ElectionFile, contest: &ContestFormat, has_quorum: boo
         let Some(raw) = &constituency.present else { continue };
         let present = *raw.get_ref();
         if *contest.kind.get_ref() != Kind::Senate {
-            return Err(file.complain(raw.span(), msg!("present-senate-only")).help(msg!("hint-remove-present")));
+            return Err(file.error_at(raw.span(), msg!("present-senate-only")).help(msg!("hint-remove-present")));
         }
         if let Some(entitled) = constituency.entitled.filter(|entitled| *entitled < present) {
             return Err(file
-                .complain(raw.span(), msg!("present-exceeds-electors", present, entitled))
+                .error_at(raw.span(), msg!("present-exceeds-electors", present, entitled))
                 .help(msg!("hint-correct-number")));
         }
         unstated.present.push((file.id(&constituency.id)?, present, raw.span()));

@@ -123,23 +123,23 @@ pub(super) fn read(file: &ElectionFile, format: Spanned<VersionsFormat>) -> Resu
         (LATEST, _) => VersionChoice::Latest,
         (value, VersionOrder::Listed(_)) => {
             let version = order.version(value).ok_or_else(|| {
-                file.complain(format.choose.span(), msg!("version-not-listed", value)).help(msg!("hint-choose-version"))
+                file.error_at(format.choose.span(), msg!("version-not-listed", value)).help(msg!("hint-choose-version"))
             })?;
             VersionChoice::Only(version.rank)
         }
         (value, _) => {
             let message = msg!("only-latest-version", value);
-            return Err(file.complain(format.choose.span(), message).help(msg!("hint-choose-latest")));
+            return Err(file.error_at(format.choose.span(), message).help(msg!("hint-choose-latest")));
         }
     };
     let source = match (format.column, format.value) {
         (Some(column), None) => VersionSource::Column(column),
         (None, Some(value)) => {
-            let unknown = || file.complain(value.span(), msg!("version-invalid", value = value.get_ref()));
+            let unknown = || file.error_at(value.span(), msg!("version-invalid", value = value.get_ref()));
             VersionSource::Fixed(order.version(value.get_ref()).ok_or_else(unknown)?)
         }
         _ => {
-            return Err(file.complain(span, msg!("version-column-or-value")).help(msg!("hint-version-column")));
+            return Err(file.error_at(span, msg!("version-column-or-value")).help(msg!("hint-version-column")));
         }
     };
     Ok(VersionSettings { source, order, choose })
@@ -151,14 +151,14 @@ fn listed(file: &ElectionFile, values: &[Spanned<String>]) -> Result<Vec<String>
         let text = value.get_ref();
         if listed.contains(text) || text == LATEST || text.is_empty() {
             return Err(file
-                .complain(value.span(), msg!("version-order-invalid", text))
+                .error_at(value.span(), msg!("version-order-invalid", text))
                 .help(msg!("hint-version-order")));
         }
         listed.push(text.clone());
     }
     if listed.len() < 2 {
         let span = values.first().map_or(0..0, Spanned::span);
-        return Err(file.complain(span, msg!("version-order-missing")).help(msg!("hint-list-versions")));
+        return Err(file.error_at(span, msg!("version-order-missing")).help(msg!("hint-list-versions")));
     }
     Ok(listed)
 }
@@ -173,7 +173,7 @@ pub(super) fn check_consistent_order(file: &ElectionFile, sources: &[SourceSetti
         let differs = |other: &VersionSettings| (&other.order, &other.choose) != (&versions.order, &versions.choose);
         if other.filter_map(|other| other.versions.as_ref()).any(differs) {
             return Err(file
-                .complain(source.columns_span.clone(), msg!("version-orders-differ"))
+                .error_at(source.columns_span.clone(), msg!("version-orders-differ"))
                 .help(msg!("hint-same-order")));
         }
     }

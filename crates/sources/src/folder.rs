@@ -16,7 +16,7 @@ use sha2::{Digest, Sha256};
 use crate::error::{Error, ErrorKind};
 use crate::input::{Entry, InputPath, Store};
 use crate::nearest::did_you_mean;
-use crate::opening::{self, MOST_TEXT, Opened, Wanted};
+use crate::opening::{self, MOST_TEXT, OpenSettings, Opened};
 
 /// A file's text, path and digest.
 #[derive(Clone, Default)]
@@ -78,13 +78,13 @@ impl Folder {
     }
 
     /// Creates a virtual folder from files given on the command line, each paired with its name in the folder.
-    pub fn of_files(files: impl IntoIterator<Item = (String, PathBuf)>) -> Self {
+    pub fn from_files(files: impl IntoIterator<Item = (String, PathBuf)>) -> Self {
         let store = Store::default();
-        Self::of_inputs(&files.into_iter().map(|(name, path)| (store.at(path), name)).collect::<Vec<_>>())
+        Self::from_inputs(&files.into_iter().map(|(name, path)| (store.at(path), name)).collect::<Vec<_>>())
     }
 
     /// Creates a folder of inputs from anywhere, each under the name that it is paired with.
-    pub fn of_inputs(files: &[(InputPath, String)]) -> Self {
+    pub fn from_inputs(files: &[(InputPath, String)]) -> Self {
         let root = files.first().map_or_default(|(path, _)| path.store().clone()).at("");
         Self { root, named: files.iter().map(|(path, name)| (name.clone(), path.clone())).collect() }
     }
@@ -95,7 +95,7 @@ impl Folder {
     }
 
     /// Reads a file as text, decompressing and decoding it as needed.
-    pub fn read_text(&self, name: &str, wanted: &Wanted) -> Result<Bytes, Error> {
+    pub fn read_text(&self, name: &str, wanted: &OpenSettings) -> Result<Bytes, Error> {
         let path = self.input(name)?;
         if let Some(Opened { text, read_as, stamp }) = path.reopen_workbook(name, wanted).transpose()?
             && let Some(opening::Digest { sha256, length }) = stamp.take()
@@ -110,7 +110,7 @@ impl Folder {
 
     /// Opens a file as a stream of text if it is longer than `long`. Returns `None` if it must be read whole: an
     /// archive, a workbook, or a text of undetermined encoding.
-    pub fn stream_text(&self, name: &str, wanted: &Wanted, long: u64) -> Option<Opened> {
+    pub fn stream_text(&self, name: &str, wanted: &OpenSettings, long: u64) -> Option<Opened> {
         let (path, most) = (self.input(name).ok()?, wanted.max_bytes.unwrap_or(MOST_TEXT));
         let mut file = path.open().ok()?;
         let mut head = [0; 8];
@@ -118,7 +118,7 @@ impl Folder {
         if !(long..=most).contains(&path.length()?) || opening::has_parts(&head) {
             return None;
         }
-        let opened = path.stream_to_count(name, &Wanted { max_bytes: Some(most), ..wanted.clone() }).ok()?;
+        let opened = path.stream_to_count(name, &OpenSettings { max_bytes: Some(most), ..wanted.clone() }).ok()?;
         let is_utf8 = opened.read_as.as_ref().is_none_or(|read_as| read_as.encoding.is_none());
         (is_utf8 || wanted.encoding.is_some()).then_some(opened)
     }

@@ -17,7 +17,7 @@ use sha2::{Digest, Sha256};
 
 use crate::early_copy::{EarlyCopies, EarlyCopy};
 use crate::file_version::FileVersion;
-use crate::opening::{Wanted, Workbooks};
+use crate::opening::{OpenSettings, Workbooks};
 use crate::shared::{Shared, Sharing};
 
 /// Bytes that several threads can read by range. They must not change until the election is written.
@@ -274,7 +274,7 @@ impl InputPath {
     /// type. `read` also returns its value's size in bytes. Errors are not cached.
     pub fn read_once<T: Clone + Send + Sync + 'static, E>(
         &self,
-        wanted: &Wanted,
+        wanted: &OpenSettings,
         read: impl FnOnce() -> Result<(T, usize), E>,
     ) -> Result<T, E> {
         self.store.shared.get_or_read(self.path.clone(), wanted, read)

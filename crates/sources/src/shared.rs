@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use crate::opening::Wanted;
+use crate::opening::OpenSettings;
 
 /// The maximum total size of the cached texts.
 const MAX_BYTES: usize = 8 << 20;
 
-type Key = (TypeId, PathBuf, Wanted);
+type Key = (TypeId, PathBuf, OpenSettings);
 
 /// The cache of one store.
 #[derive(Default)]
@@ -58,7 +58,7 @@ impl Shared {
     pub(crate) fn get_or_read<T: Clone + Send + Sync + 'static, E>(
         &self,
         path: PathBuf,
-        wanted: &Wanted,
+        wanted: &OpenSettings,
         read: impl FnOnce() -> Result<(T, usize), E>,
     ) -> Result<T, E> {
         let key = (TypeId::of::<T>(), path, wanted.clone());

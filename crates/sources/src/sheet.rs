@@ -567,7 +567,7 @@ impl<'a> Sheet<'a> {
     pub fn column(&self, column: &Spanned<ColumnName>, file: &TomlText) -> Result<usize, Error> {
         match column.get_ref() {
             ColumnName::Header(_) if self.headers.is_empty() => Err(file
-                .complain(column.span(), msg!("file-has-no-header", file = self.path))
+                .error_at(column.span(), msg!("file-has-no-header", file = self.path))
                 .help(msg!("hint-column-by-position"))),
             ColumnName::Header(header) => match self.named(header)? {
                 Some(position) => Ok(position),
@@ -589,13 +589,13 @@ impl<'a> Sheet<'a> {
 
     /// Returns the virtual column for a value taken from the file name.
     fn file_name_column(&self, cell: &FileCell, span: std::ops::Range<usize>, file: &TomlText) -> Result<usize, Error> {
-        let text = cell.value_in_sheet(self.path, self.part).map_err(|message| file.complain(span.clone(), message))?;
+        let text = cell.value_in_sheet(self.path, self.part).map_err(|message| file.error_at(span.clone(), message))?;
         for (at, place) in self.named_cells.iter().enumerate() {
             if place.get_or_init(|| (cell.clone(), text.clone())).0 == *cell {
                 return Ok(NAMED_CELL - at);
             }
         }
-        Err(file.complain(span, msg!("too-many-path-columns", limit = self.named_cells.len())))
+        Err(file.error_at(span, msg!("too-many-path-columns", limit = self.named_cells.len())))
     }
 
     /// Returns the position of the column with this header. Fails if the header is duplicated.

@@ -62,7 +62,7 @@ impl TomlText {
     }
 
     /// Returns an error about the value at `span`.
-    pub fn complain(&self, span: Range<usize>, message: Message) -> Error {
+    pub fn error_at(&self, span: Range<usize>, message: Message) -> Error {
         Error::new(ErrorKind::Setting, self.name.as_str(), message).spot(self.spot(span))
     }
 
@@ -82,7 +82,7 @@ impl TomlText {
         let found = known.iter().copied().find(|value| name_of(*value) == name.get_ref());
         found.ok_or_else(|| {
             let names: Vec<&str> = known.iter().map(|value| name_of(*value)).collect();
-            let error = self.complain(name.span(), msg!("item-not-found", what, name = name.get_ref()));
+            let error = self.error_at(name.span(), msg!("item-not-found", what, name = name.get_ref()));
             let meant = did_you_mean(name.get_ref(), names.iter().copied());
             error.help(msg!("hint-known-values", meant, names = names.join(", ")))
         })

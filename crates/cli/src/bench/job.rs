@@ -73,7 +73,7 @@ impl Job {
             output.0.iter().try_for_each(|file| read_and_add(file, self.threads).map(drop))?;
             if !is_election {
                 let election = self.election_args.election(&self.files).option("provisional", true);
-                stages.without_digest.time(record, || election.plan(Purpose::Result, Digests::Unseen))?;
+                stages.without_digest.time(record, || election.plan(Purpose::Result, Digests::Skip))?;
                 stages.with_digest.time(record, || election.count())?;
                 stages.run_baselines(&output.0, &scratch.join("copies"), record)?;
                 self.stages = Some(stages);
@@ -93,7 +93,7 @@ impl Job {
     fn tally(&mut self, record: bool) -> Result<(Vec<PathBuf>, InputSize, JobOutput), Failure> {
         let plan = self
             .import
-            .measure(record, || self.election_args.election(&self.files).plan(Purpose::Sums, Digests::Unseen))?;
+            .measure(record, || self.election_args.election(&self.files).plan(Purpose::Sums, Digests::Skip))?;
         let size = InputSize::new(&plan.count?, plan.has_explicit_papers.is_some());
         Ok((plan.files.into_iter().map(|(path, _)| path.to_path_buf()).collect(), size, JobOutput::Sums))
     }

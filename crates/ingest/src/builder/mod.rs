@@ -86,7 +86,7 @@ impl Import {
             list_settings: ListSettings::new(),
             expected_ballots: None,
             lots: Vec::new(),
-            digests: Digests::Wanted,
+            digests: Digests::Compute,
             error: None,
         }
     }
@@ -186,7 +186,7 @@ impl Import {
     /// Skips computing the SHA-256 digest when there is a single ballot file. Hashing takes about as long as counting.
     /// Outcomes are still available, but the count cannot be certified.
     pub fn without_digests(self) -> Self {
-        Self { digests: Digests::Unseen, ..self }
+        Self { digests: Digests::Skip, ..self }
     }
 
     /// Sets an option of `saylau certify` by its name, without the dashes: `column`, `header`, `encoding`, `member`,

@@ -67,7 +67,7 @@ pub fn check_folder(
     let mut with_ballots: Vec<&mut Table> =
         tables.iter_mut().filter(|table| table.shape == Some(Shape::Ballots)).collect();
     if !with_ballots.is_empty() {
-        ballots::read(&mut with_ballots, &Options { progress: None, ..*options }, Digests::Unseen)?;
+        ballots::read(&mut with_ballots, &Options { progress: None, ..*options }, Digests::Skip)?;
     }
     let last_day = settings.contests.iter().filter_map(|contest| contest.date).max();
     let context = rows::Context {
@@ -172,7 +172,7 @@ fn open(
     name.clone_into(&mut table.stored_name);
     set_roles(&mut table, sources, mappings);
     if table.shape != Some(Shape::Ballots) {
-        table.read_all(Digests::Unseen)?;
+        table.read_all(Digests::Skip)?;
     }
     select_rows(&mut table, sources);
     Ok(Some(table))

@@ -335,7 +335,7 @@ mod tests {
     use std::fmt::Write;
     use std::io::Cursor;
 
-    use saylau_sources::opening::{self, Wanted};
+    use saylau_sources::opening::{self, OpenSettings};
 
     use super::*;
     use crate::cvr::ExportInput;
@@ -390,7 +390,7 @@ mod tests {
                 .unwrap();
                 write!(numbers, "KZ-{ballot:05x}0").unwrap();
             }
-            let opened = opening::from_stream("a.csv", Box::new(Cursor::new(text)), &Wanted::default()).unwrap();
+            let opened = opening::from_stream("a.csv", Box::new(Cursor::new(text)), &OpenSettings::default()).unwrap();
             let (file, mut counted) = (
                 ExportInput {
                     name: "a.csv".to_owned(),
@@ -399,7 +399,7 @@ mod tests {
                 },
                 Counted::default(),
             );
-            crate::cvr::read_by(None, vec![file], &Wanted::default(), None, &mut counted).unwrap().unwrap();
+            crate::cvr::read_by(None, vec![file], &OpenSettings::default(), None, &mut counted).unwrap().unwrap();
             assert!(counted.numbers == numbers.as_bytes());
             counted.read
         };

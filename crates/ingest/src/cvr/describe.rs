@@ -10,7 +10,7 @@ use saylau_sources::error::Error;
 use saylau_sources::folder::ReadFile;
 use saylau_sources::form::Form;
 use saylau_sources::natural::natural;
-use saylau_sources::opening::Wanted;
+use saylau_sources::opening::OpenSettings;
 use saylau_sources::sheet::Sheet;
 
 /// A summary of an export's contents.
@@ -66,7 +66,7 @@ pub(crate) struct Survey {
 pub(crate) fn survey(
     form: Option<&Form>,
     files: Vec<ExportInput>,
-    wanted: &Wanted,
+    wanted: &OpenSettings,
     most: u64,
     beside: Beside,
 ) -> Result<Option<Survey>, Error> {

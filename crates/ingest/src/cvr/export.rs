@@ -7,7 +7,7 @@ use std::path::Path;
 use saylau_i18n::message::{Message, msg};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::input::InputPath;
-use saylau_sources::opening::{self, Members, Opened, Wanted};
+use saylau_sources::opening::{self, Members, OpenSettings, Opened};
 
 use super::position::{PositionHandle, TrackingReader};
 use super::{System, clear_ballot};
@@ -111,14 +111,14 @@ pub(crate) type Source<'r> = TrackingReader<&'r mut (dyn Read + 'r)>;
 /// Uniform access to the parts of an export, which are either its files or the members of its archive.
 pub(crate) struct Parts<'a> {
     files: &'a [ExportInput],
-    wanted: &'a Wanted,
+    wanted: &'a OpenSettings,
     members: Option<Members>,
     read: Vec<Option<ReadFile>>,
 }
 
 impl<'a> Parts<'a> {
     /// Opens `files` as parts; a single archive is expanded into its members.
-    pub(crate) fn open(files: &'a [ExportInput], wanted: &'a Wanted) -> Result<Self, Error> {
+    pub(crate) fn open(files: &'a [ExportInput], wanted: &'a OpenSettings) -> Result<Self, Error> {
         let members = match files {
             [file] if is_archive(file, wanted)? => Some(Members::open_input(&file.name, &file.path, wanted)?),
             _ => None,
@@ -212,7 +212,7 @@ impl<'a> Parts<'a> {
 }
 
 /// Whether `file` is an archive of several related files. It is not if `wanted` selects one sheet or member.
-pub(crate) fn is_archive(file: &ExportInput, wanted: &Wanted) -> Result<bool, Error> {
+pub(crate) fn is_archive(file: &ExportInput, wanted: &OpenSettings) -> Result<bool, Error> {
     Ok(wanted.sheet.is_none() && file.path.is_file() && Members::names_in(&file.name, &file.path, wanted)?.is_some())
 }
 

@@ -6,7 +6,7 @@ use saylau_sources::ballots::groups::{Group, Grouping};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::{Bytes, ReadFile};
 use saylau_sources::form::{Form, Keep, Question, ValueKind};
-use saylau_sources::opening::{Opened, Wanted};
+use saylau_sources::opening::{OpenSettings, Opened};
 use saylau_sources::reason::Reason;
 use saylau_sources::sheet::{Row, Sheet, text};
 use saylau_tally::finding::Code;
@@ -23,7 +23,12 @@ use super::{ExportInput, table};
 const MAX_SCORE_OR_RANK: u64 = 1000;
 
 /// Streams the responses in `file` to `take` as ballots, and returns the file's digest.
-pub(crate) fn read(file: &ExportInput, wanted: &Wanted, form: &Form, take: &mut dyn Take) -> Result<ReadFile, Error> {
+pub(crate) fn read(
+    file: &ExportInput,
+    wanted: &OpenSettings,
+    form: &Form,
+    take: &mut dyn Take,
+) -> Result<ReadFile, Error> {
     let Opened { text, read_as, stamp } = file.path.stream_to_count(&file.name, wanted)?;
     if !take.needs_digest() {
         stamp.skip_digest();

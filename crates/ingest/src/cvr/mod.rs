@@ -37,7 +37,7 @@ use std::io::Read;
 use saylau_sources::error::Error;
 use saylau_sources::folder::{Bytes, ReadFile};
 use saylau_sources::form::Form;
-use saylau_sources::opening::{self, Opened, Wanted, explain};
+use saylau_sources::opening::{self, OpenSettings, Opened, explain};
 use saylau_sources::sheet::RowPlace;
 
 use self::ballot::Take;
@@ -106,7 +106,7 @@ const SAMPLE_BYTES: u64 = 256 << 10;
 /// Implements [`read`] for inputs that need not be on disk.
 fn read_export(
     mut files: Vec<ExportInput>,
-    wanted: &Wanted,
+    wanted: &OpenSettings,
     blank_without: Option<bool>,
     take: &mut dyn Take,
 ) -> Result<Option<(System, Vec<ReadFile>)>, Error> {
@@ -172,7 +172,7 @@ fn read_export(
 pub(crate) fn read_by(
     form: Option<&Form>,
     files: Vec<ExportInput>,
-    wanted: &Wanted,
+    wanted: &OpenSettings,
     blank_without: Option<bool>,
     take: &mut dyn Take,
 ) -> Result<Option<(System, Vec<ReadFile>)>, Error> {

@@ -8,7 +8,7 @@ use rustc_hash::FxHashMap;
 use saylau_sources::blocks::Blocks;
 use saylau_sources::error::Error;
 use saylau_sources::folder::Bytes;
-use saylau_sources::opening::{Wanted, explain, read_whole};
+use saylau_sources::opening::{OpenSettings, explain, read_whole};
 use saylau_sources::sheet::{Row, Sheet};
 use saylau_tally::finding::ReadAs;
 
@@ -77,7 +77,7 @@ impl<'t> Rows<'t> {
     }
 
     /// Joins the `first` chunk and all remaining rows in memory, for readers that need two passes.
-    pub(crate) fn read_all(self, first: &Bytes, wanted: &Wanted) -> Result<Bytes, Error> {
+    pub(crate) fn read_all(self, first: &Bytes, wanted: &OpenSettings) -> Result<Bytes, Error> {
         let content = read_whole(&self.path, first.content.as_slice().chain(self.blocks.rest()), wanted)?;
         Ok(Bytes { path: self.path, content, read_as: first.read_as.clone(), ..Bytes::default() })
     }

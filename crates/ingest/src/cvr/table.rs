@@ -16,7 +16,7 @@ use super::{SAMPLE_BYTES, System, clear_ballot, ess, lists, mark_rows, ranks};
 use saylau_i18n::message::msg;
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::Bytes;
-use saylau_sources::opening::{MOST_TEXT, Wanted, read_whole};
+use saylau_sources::opening::{MOST_TEXT, OpenSettings, read_whole};
 use saylau_sources::reason::Reason;
 use saylau_sources::row_rules::Cells;
 use saylau_sources::sheet::{Row, Shape, Sheet, text};
@@ -114,14 +114,14 @@ fn count_header_rows(system: System, first: &[Vec<String>]) -> usize {
 
 /// Concatenates an archive's per-batch tables under one header, and returns the system, delimiter and text. Returns
 /// `None` unless all are ballot tables with the same header; fails if two hold identical ballots.
-pub(crate) fn concatenate(parts: &mut Parts, wanted: &Wanted) -> Result<Option<(System, u8, Vec<u8>)>, Error> {
+pub(crate) fn concatenate(parts: &mut Parts, wanted: &OpenSettings) -> Result<Option<(System, u8, Vec<u8>)>, Error> {
     let mut all = Vec::new();
     let mut before: Option<(System, u8, Vec<Vec<String>>)> = None;
     let mut batches: Vec<(usize, Range<usize>)> = Vec::new();
     for part in 0..parts.len() {
         let name = parts.name(part).to_owned();
         let left = wanted.max_bytes.unwrap_or(MOST_TEXT).saturating_sub(u64::try_from(all.len()).unwrap_or(u64::MAX));
-        let left = Wanted { max_bytes: Some(left), ..Wanted::default() };
+        let left = OpenSettings { max_bytes: Some(left), ..OpenSettings::default() };
         let text = parts.parse(part, |reader, _| Ok(read_whole(&name, reader, &left)?))?;
         let head = &text[..usize::try_from(SAMPLE_BYTES).unwrap_or(usize::MAX).min(text.len())];
         if clear_ballot::is_lookup_table(&String::from_utf8_lossy(head)) {
@@ -209,7 +209,7 @@ pub(crate) fn read(
     separator: u8,
     bytes: &Bytes,
     rest: Rows,
-    wanted: &Wanted,
+    wanted: &OpenSettings,
     take: &mut dyn Take,
 ) -> Result<(), Error> {
     check_header_width(&bytes.path, &sample_rows(&bytes.content, separator))?;

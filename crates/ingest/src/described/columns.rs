@@ -189,7 +189,7 @@ fn resolve_groups(given: &Context, sheet: &Sheet) -> Result<Vec<ChoiceColumns>, 
                 [(_, only)] if captures.len() == 1 || !name.get_ref().is_pattern(sheet.headers()) => Ok(*only),
                 matches => {
                     matches.iter().find(|(other, _)| other == star).map(|(_, column)| *column).ok_or_else(|| {
-                        file.complain(name.span(), msg!("no-column-matches", name = name.get_ref(), star))
+                        file.error_at(name.span(), msg!("no-column-matches", name = name.get_ref(), star))
                             .help(msg!("hint-column-wildcard"))
                     })
                 }

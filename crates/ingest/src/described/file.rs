@@ -97,7 +97,7 @@ impl<'a> FileReader<'a> {
     /// Opens the file if it is large.
     fn stream(&self) -> Option<Opened> {
         let opened = self.folder.stream_text(&self.input.path, &self.input.opening, STREAMING_THRESHOLD as u64)?;
-        if self.hints.digests == Digests::Unseen {
+        if self.hints.digests == Digests::Skip {
             opened.stamp.skip_digest();
         }
         Some(opened)

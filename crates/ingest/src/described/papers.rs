@@ -70,7 +70,7 @@ pub(crate) fn fill_in_options(
                 let meant =
                     did_you_mean(listed.id.as_str(), papers.values().flatten().map(|option| option.id.as_str()));
                 let span = contest_settings.option_spans.get(listed.id.as_str()).cloned().unwrap_or_default();
-                let error = file.complain(span, msg!("option-not-in-files", option = listed.id));
+                let error = file.error_at(span, msg!("option-not-in-files", option = listed.id));
                 return Err(error.help(msg!("hint-spell-as-files", meant)));
             }
             found.for_each(|option| option.clone_from(&listed));

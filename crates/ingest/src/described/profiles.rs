@@ -7,7 +7,7 @@ use saylau_manifest::{ContestSelector, Description, ElectionFile, Layout, Settin
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::folder::Bytes;
 use saylau_sources::input::InputPath;
-use saylau_sources::opening::{self, Wanted};
+use saylau_sources::opening::{self, OpenSettings};
 use saylau_sources::records::normalise_line_ends;
 use toml::Spanned;
 
@@ -39,7 +39,7 @@ fn matches_profile(
     name: &str,
     profile: &str,
     path: &InputPath,
-    opened: &mut BTreeMap<(Wanted, u64), Option<Bytes>>,
+    opened: &mut BTreeMap<(OpenSettings, u64), Option<Bytes>>,
 ) -> Option<bool> {
     let file_name = path.file_name()?.to_string_lossy().into_owned();
     let file = ElectionFile::named(name, profile.as_bytes()).ok()?;
@@ -48,15 +48,15 @@ fn matches_profile(
         || settings.sources.iter().filter(|source| source.files.iter().any(|file| *file.get_ref() == file_name));
     for source in matching_sources() {
         let Layout::Described(description) = &source.layout else { return None };
-        let mut read = |wanted: &Wanted, limit: u64| {
+        let mut read = |wanted: &OpenSettings, limit: u64| {
             let bytes =
                 opened.entry((wanted.clone(), limit)).or_insert_with(|| read_prefix(&file_name, path, wanted, limit));
             let head = bytes.as_ref()?.content.trim_ascii_start().first().copied();
             Some((opening::is_workbook(bytes.as_ref()?.read_as.as_ref()), head == Some(b'<')))
         };
         // A workbook has no encoding or delimiter to try, and opening it is slow.
-        let plain = Wanted { sheet: source.opening.sheet.clone(), ..Wanted::default() };
-        let (is_workbook, is_xml) = read(&Wanted::default(), HEADER_BYTES).unwrap_or_default();
+        let plain = OpenSettings { sheet: source.opening.sheet.clone(), ..OpenSettings::default() };
+        let (is_workbook, is_xml) = read(&OpenSettings::default(), HEADER_BYTES).unwrap_or_default();
         if (is_workbook && source.opening != plain) || (!is_xml && description.each.is_some()) {
             return None;
         }
@@ -81,7 +81,7 @@ fn has_columns(
 }
 
 /// Reads complete lines from the start of a file, up to `limit` bytes. Returns `None` if the file cannot be opened.
-fn read_prefix(name: &str, path: &InputPath, wanted: &Wanted, limit: u64) -> Option<Bytes> {
+fn read_prefix(name: &str, path: &InputPath, wanted: &OpenSettings, limit: u64) -> Option<Bytes> {
     let opened = path.stream(name, wanted).ok()?;
     let mut content = Vec::new();
     opened.text.take(limit).read_to_end(&mut content).ok()?;

@@ -74,7 +74,7 @@ impl<'a> StrictRules<'a> {
         let mut votes = options.iter().flatten().flatten().flat_map(|paper| &paper.on_paper);
         if let Some(&column) = votes.find(|column| accounts.iter().any(|(_, columns)| columns.contains(column))) {
             let message = msg!("column-option-and-account", column = sheet.column_name(column));
-            return Err(scope.file.complain(source.columns_span.clone(), message));
+            return Err(scope.file.error_at(source.columns_span.clone(), message));
         }
         for names in [&description.choice, &description.votes, &description.parts, &source.not_votes] {
             resolve_columns(scope, sheet, names)?;

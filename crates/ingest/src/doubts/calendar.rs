@@ -17,12 +17,12 @@ pub(crate) fn check(file: &ElectionFile, settings: &Settings) -> Result<Vec<Find
         facts.given.insert(fact, given(file, value)?);
     }
     let findings = election_day(&settings.election, calendar.occasion, &facts)
-        .map_err(|error| file.complain(date.clone(), error.to_message()))?;
+        .map_err(|error| file.error_at(date.clone(), error.to_message()))?;
     Ok(findings.into_iter().map(|finding| finding.at(file.place(date.clone()))).collect())
 }
 
 fn unknown(file: &ElectionFile, name: &Spanned<String>) -> Error {
-    let error = file.complain(name.span(), msg!("calendar-date-unknown", name = name.get_ref()));
+    let error = file.error_at(name.span(), msg!("calendar-date-unknown", name = name.get_ref()));
     let meant = did_you_mean(name.get_ref(), Fact::ALL.map(Fact::name));
     error.help(msg!("hint-calendar-list", meant))
 }
@@ -34,5 +34,5 @@ fn given(file: &ElectionFile, value: &Spanned<toml::Value>) -> Result<Given, Err
         other => other.to_string(),
     };
     text.parse()
-        .map_err(|_| file.complain(value.span(), msg!("calendar-date-invalid", text)).help(msg!("hint-calendar-date")))
+        .map_err(|_| file.error_at(value.span(), msg!("calendar-date-invalid", text)).help(msg!("hint-calendar-date")))
 }

@@ -9,7 +9,7 @@ use saylau_tally::finding::{Finding, Place};
 use crate::inputs::Inputs;
 use saylau_manifest::{ElectionFile, FILE, Settings, SourceSettings};
 use saylau_sources::folder::{Folder, ReadFile, is_meant};
-use saylau_sources::opening::Wanted;
+use saylau_sources::opening::OpenSettings;
 
 /// The maximum number of bytes kept per line. Longer lines are truncated.
 const MAX_LINE_BYTES: u64 = 1 << 16;
@@ -72,7 +72,7 @@ fn read_settings(folder: &Folder) -> Option<Settings> {
 }
 
 /// Returns the opening options (encoding, delimiter, sheet) for a file. If sources disagree, the first one wins.
-fn opening_options(settings: &Settings, file: &str) -> Wanted {
+fn opening_options(settings: &Settings, file: &str) -> OpenSettings {
     let register = settings.register.iter().filter(|register| register.file.get_ref() == file);
     let register = register.map(|register| &register.opening);
     let names = |source: &&SourceSettings| source.files.iter().any(|pattern| is_meant(pattern.get_ref(), file));
@@ -81,7 +81,12 @@ fn opening_options(settings: &Settings, file: &str) -> Wanted {
     openings.next().cloned().unwrap_or_default()
 }
 
-fn read_file_lines(folder: &Folder, file: &str, wanted: &Wanted, lines: &BTreeSet<u64>) -> Option<Vec<(u64, String)>> {
+fn read_file_lines(
+    folder: &Folder,
+    file: &str,
+    wanted: &OpenSettings,
+    lines: &BTreeSet<u64>,
+) -> Option<Vec<(u64, String)>> {
     let path = folder.input(file).ok()?;
     read_lines(BufReader::with_capacity(1 << 16, path.stream(file, wanted).ok()?.text), lines)
 }

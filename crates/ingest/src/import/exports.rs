@@ -10,7 +10,7 @@ use rayon::prelude::*;
 use saylau_i18n::message::{Message, msg};
 use saylau_manifest::manifest::{Assumption, ColumnName, Cvr, SourceFormat, WarningFormat, WithoutContest, unspanned};
 use saylau_sources::input::InputPath;
-use saylau_sources::opening::{Members, Wanted};
+use saylau_sources::opening::{Members, OpenSettings};
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
 use saylau_tally::text::Id;
@@ -481,7 +481,7 @@ impl Export {
         paper: &Paper,
     ) -> Result<Option<SourceFormat>, ImportError> {
         let mut format = Cvr::new(self.files.iter().map(|(_, name)| name.clone()).collect());
-        let (Wanted { encoding, member, sheet, .. }, survey) = (tables::wanted(request)?, &self.surveys[0]);
+        let (OpenSettings { encoding, member, sheet, .. }, survey) = (tables::wanted(request)?, &self.surveys[0]);
         let detected = survey.described.read.iter().find_map(|file| file.read_as.as_ref()?.encoding.as_deref());
         format.encoding = encoding.or(detected.map(super::head::encoding).transpose()?);
         (format.member, format.sheet, format.revision) =

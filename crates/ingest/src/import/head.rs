@@ -7,7 +7,7 @@ use std::ops::RangeInclusive;
 use saylau_i18n::message::{Message, msg};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::input::InputPath;
-use saylau_sources::opening::{Encoding, HiddenContent, Opened, Wanted, explain, is_workbook};
+use saylau_sources::opening::{Encoding, HiddenContent, OpenSettings, Opened, explain, is_workbook};
 use saylau_sources::records::{Record, Records, normalise_line_ends};
 use saylau_sources::sheet::{BYTE_ORDER_MARK, one_line};
 use saylau_sources::width::{MAX_HEADER_BYTES, check_width};
@@ -59,7 +59,7 @@ pub(crate) struct Head {
     /// The file and its sheet, as messages name them.
     pub name: String,
     /// How the file is opened, with the separator and the encoding that were found.
-    pub opening: Wanted,
+    pub opening: OpenSettings,
     pub read_as: Option<ReadAs>,
     /// Whether the text was detected as windows-1251.
     pub may_be_kazakh: bool,
@@ -93,7 +93,7 @@ impl Head {
     /// Reads the start of a file. `delimiter` and `header` are found unless they are given.
     pub(crate) fn open(
         path: &InputPath,
-        wanted: &Wanted,
+        wanted: &OpenSettings,
         delimiter: Option<u8>,
         header: Option<&RangeInclusive<u64>>,
     ) -> Result<Self, Error> {
@@ -123,7 +123,7 @@ impl Head {
         let mut head = Self {
             path: path.clone(),
             name: wanted.sheet.as_ref().map_or_else(|| file.clone(), |sheet| format!("{file} ({sheet})")),
-            opening: Wanted {
+            opening: OpenSettings {
                 delimiter,
                 encoding: found.or(wanted.encoding.filter(|stated| stated.is_utf8() && sheet.is_none())),
                 guesses: false,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_i18n::message::{Message, msg};
-use saylau_sources::opening::Wanted;
+use saylau_sources::opening::OpenSettings;
 
 use super::contests::Contest;
 use super::paper::Meaning;
@@ -111,7 +111,7 @@ impl Reading {
             } else {
                 let (head, mut new) = (&table.head, TableReading::new(table));
                 if listed_files.insert(&*head.path) {
-                    new.sheets = head.path.sheet_names(&Wanted { sheet: None, ..head.opening.clone() });
+                    new.sheets = head.path.sheet_names(&OpenSettings { sheet: None, ..head.opening.clone() });
                 }
                 reading.tables.push(new);
             }

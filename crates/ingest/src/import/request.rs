@@ -73,7 +73,7 @@ impl<'a> Request<'a> {
             rule: None,
             has_local_seats: false,
             options: Options::default(),
-            digests: Digests::Wanted,
+            digests: Digests::Compute,
         }
     }
 

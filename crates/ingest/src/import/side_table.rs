@@ -2,7 +2,7 @@
 
 use saylau_i18n::message::msg;
 use saylau_sources::input::InputPath;
-use saylau_sources::opening::{Wanted, read_whole};
+use saylau_sources::opening::{OpenSettings, read_whole};
 use saylau_sources::records::normalise_line_ends;
 
 use super::head::{self, Head, parse_rows};
@@ -20,7 +20,7 @@ pub struct SideTable {
     /// The number of rows above the header.
     pub skip_rows: u64,
     /// How the file is opened: its separator, encoding and sheet.
-    pub opening: Wanted,
+    pub opening: OpenSettings,
 }
 
 /// Reads a whole table, detecting its separator and header as for files of votes.
@@ -29,7 +29,8 @@ pub struct SideTable {
 ///
 /// Returns an error if the file cannot be read, is not a table, or has a row of another width.
 pub fn side_table(path: &InputPath, encoding: Option<&str>) -> Result<SideTable, ImportError> {
-    let wanted = Wanted { encoding: encoding.map(head::encoding).transpose()?, guesses: true, ..Wanted::default() };
+    let wanted =
+        OpenSettings { encoding: encoding.map(head::encoding).transpose()?, guesses: true, ..OpenSettings::default() };
     let head = Head::open(path, &wanted, None, None)?;
     let mut text = read_whole(&head.name, head.stream()?.text, &wanted)?;
     normalise_line_ends(&mut text);

@@ -143,7 +143,7 @@ impl Table {
             return Ok(None);
         }
         let Opened { text, read_as, stamp } = self.head.stream()?;
-        if digests == Digests::Unseen {
+        if digests == Digests::Skip {
             stamp.skip_digest();
         }
         let rows = self.parse(text)?;

@@ -7,7 +7,7 @@ use rayon::prelude::*;
 use saylau_i18n::message::{Message, msg};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::input::InputPath;
-use saylau_sources::opening::Wanted;
+use saylau_sources::opening::OpenSettings;
 
 use super::head::{self, Head};
 use super::paper::{Paper, key};
@@ -38,7 +38,7 @@ pub(crate) fn read(
     name_files(&mut tables);
     let mut cache = Cache::default();
     // Digests show whether two files are the same.
-    let digests = if tables.len() > 1 { Digests::Wanted } else { request.digests };
+    let digests = if tables.len() > 1 { Digests::Compute } else { request.digests };
     for table in &mut tables {
         for column in table.columns(Role::None).into_iter().filter(|column| *column < table.width()) {
             asker.confirm(checks::column_subject(table, column));
@@ -119,11 +119,11 @@ fn is_left_out(request: &Request, column: &str, names: &[&str]) -> bool {
 }
 
 /// Returns the options for opening files.
-pub(super) fn wanted(request: &Request) -> Result<Wanted, Error> {
+pub(super) fn wanted(request: &Request) -> Result<OpenSettings, Error> {
     let reading = request.reading;
     let encoding = reading.encoding.as_deref().map(head::encoding).transpose()?;
     let (member, sheet, max_bytes) = (reading.member.clone(), reading.sheet.clone(), request.options.max_bytes);
-    Ok(Wanted { encoding, guesses: true, member, sheet, max_bytes, ..Wanted::default() })
+    Ok(OpenSettings { encoding, guesses: true, member, sheet, max_bytes, ..OpenSettings::default() })
 }
 
 /// Opens each file of both rounds, and each sheet of a workbook, unless a filter leaves it out.
@@ -139,7 +139,12 @@ pub(crate) fn open(request: &Request) -> Result<Vec<Table>, ImportError> {
             .into_iter()
             .filter(|sheet| sheet.as_ref().is_none_or(|sheet| !is_left_out(request, "sheet", &[sheet])))
         {
-            match Head::open(path, &Wanted { sheet, ..wanted.clone() }, reading.delimiter, reading.header.as_ref()) {
+            match Head::open(
+                path,
+                &OpenSettings { sheet, ..wanted.clone() },
+                reading.delimiter,
+                reading.header.as_ref(),
+            ) {
                 Err(error) if has_several && error.kind() == ErrorKind::Empty => {}
                 head => tables.push(Table::new(head?)?),
             }

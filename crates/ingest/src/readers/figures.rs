@@ -32,7 +32,7 @@ pub(crate) fn resolve_columns(
     for name in names {
         let position = sheet.column(name, scope.file)?;
         if positions.contains(&position) {
-            return Err(scope.file.complain(name.span(), msg!("column-listed-twice", name = name.get_ref())));
+            return Err(scope.file.error_at(name.span(), msg!("column-listed-twice", name = name.get_ref())));
         }
         positions.push(position);
     }

@@ -75,7 +75,7 @@ pub(crate) fn option_columns(
         let column = sheet.column(name, scope.file)?;
         if let Some(other) = used.insert(column, option.get_ref()) {
             let message = msg!("column-already-assigned", name = name.get_ref(), other);
-            return Err(scope.file.complain(name.span(), message));
+            return Err(scope.file.error_at(name.span(), message));
         }
         named.insert(option.get_ref().as_str(), column);
     }

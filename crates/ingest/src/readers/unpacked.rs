@@ -8,7 +8,7 @@ use saylau_sources::input::InputPath;
 use saylau_tally::finding::ReadAs;
 
 use saylau_sources::folder::ReadFile;
-use saylau_sources::opening::{Stamp, Wanted};
+use saylau_sources::opening::{OpenSettings, Stamp};
 
 use crate::grouped::Digests;
 
@@ -32,14 +32,14 @@ impl Unpacked {
     pub(crate) fn from_input(
         name: &str,
         path: InputPath,
-        wanted: &Wanted,
+        wanted: &OpenSettings,
         digests: Digests,
     ) -> (saylau_sources::ballots::Open, Arc<Self>) {
         let handle = Arc::new(Self::default());
         let (name, wanted, writer) = (name.to_owned(), wanted.clone(), Arc::clone(&handle));
         let open = move || -> io::Result<Box<dyn Read + Send>> {
             let opened = path.stream_to_count(&name, &wanted).map_err(io::Error::other)?;
-            if digests == Digests::Unseen {
+            if digests == Digests::Skip {
                 opened.stamp.skip_digest();
             }
             // Keep the stamp from the first pass, which reads the whole file and so has the digest. A second pass reads

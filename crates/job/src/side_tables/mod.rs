@@ -12,7 +12,7 @@ use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, ImportError, Question, Role, files, side_table, words};
 use saylau_sources::error::{Error, ErrorKind, Spot};
 use saylau_sources::input::InputPath;
-use saylau_sources::opening::Wanted;
+use saylau_sources::opening::OpenSettings;
 
 use crate::names::visible;
 use crate::request::Request;
@@ -31,7 +31,7 @@ pub(crate) struct SideTable {
     pub skip_rows: u64,
     /// Whether there are signatures below the rows.
     pub has_signatures: bool,
-    pub opening: Wanted,
+    pub opening: OpenSettings,
 }
 
 /// Parses a cell as ticked or not. Returns `None` if it is neither.

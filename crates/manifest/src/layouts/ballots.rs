@@ -122,7 +122,7 @@ pub(super) fn marks((context, span): TableContext, mut format: Marked) -> Result
 fn check_distinct_marks((context, marks): TableContext, lists: &[&Vec<String>]) -> Result<(), Error> {
     let mut seen = BTreeSet::new();
     match lists.iter().copied().flatten().find(|text| !seen.insert(text.as_str())) {
-        Some(text) => Err(context.file.complain(marks, msg!("alias-ambiguous", text))),
+        Some(text) => Err(context.file.error_at(marks, msg!("alias-ambiguous", text))),
         None => Ok(()),
     }
 }
@@ -179,7 +179,7 @@ pub(super) fn cvr((context, span): TableContext, mut format: Cvr) -> Result<Sour
     })?;
     if !has_plain_cells(&source) || format.header_rows.is_some() {
         let message = msg!("table-keys-unused");
-        return Err(context.file.complain(format.layout.span(), message));
+        return Err(context.file.error_at(format.layout.span(), message));
     }
 
     let ballots = BallotRules {
@@ -203,7 +203,7 @@ impl Cvr {
         if let (Some(name), None) = (&self.contest_in_file, &self.contest) {
             let message = msg!("contest-in-file-unmapped");
             let help = msg!("hint-contest-mapping");
-            return Err(context.file.complain(name.span(), message).help(help));
+            return Err(context.file.error_at(name.span(), message).help(help));
         }
         let named = self.contests.iter().chain(self.contest_in_file.as_ref().zip(self.contest.as_ref()));
         contest_mapping(context, self.contest.as_ref(), named)

@@ -63,24 +63,24 @@ pub(super) fn transposed((context, span): TableContext, mut format: Transposed) 
     let file = context.file;
     if format.header_rows.replace(0).is_some() {
         let message = msg!("header-rows-unused");
-        return Err(file.complain(format.layout.span(), message));
+        return Err(file.error_at(format.layout.span(), message));
     }
     let position = |raw: &Spanned<usize>| {
-        let error = || file.complain(raw.span(), msg!("column-zero"));
+        let error = || file.error_at(raw.span(), msg!("column-zero"));
         raw.get_ref().checked_sub(1).ok_or_else(error)
     };
     let source = format.settings((context, span), |format, contest| {
         let (columns_span, columns) = (format.columns.span(), format.columns.get_mut());
-        let missing = || file.complain(columns_span, msg!("line-column-missing"));
+        let missing = || file.error_at(columns_span, msg!("line-column-missing"));
         let raw = columns.line.as_ref().ok_or_else(missing)?;
         let line = position(raw)?;
         let first = columns.first_station.as_ref().map(position).transpose()?.unwrap_or(line + 1);
         let last = columns.last_station.as_ref().map(position).transpose()?;
         if let Some(raw) = columns.last_station.as_ref().filter(|_| last < Some(first)) {
-            return Err(file.complain(raw.span(), msg!("station-range-reversed")));
+            return Err(file.error_at(raw.span(), msg!("station-range-reversed")));
         }
         if (first..=last.unwrap_or(usize::MAX)).contains(&line) {
-            return Err(file.complain(raw.span(), msg!("line-column-among-stations")));
+            return Err(file.error_at(raw.span(), msg!("line-column-among-stations")));
         }
         let options = context.options(format.options.take(), contest)?;
         Ok(Layout::Described(Box::new(Description {

@@ -15,7 +15,7 @@ use saylau_tally::text::Id;
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::{Bytes, Folder};
 use saylau_sources::nearest::nearest;
-use saylau_sources::opening::Wanted;
+use saylau_sources::opening::OpenSettings;
 use saylau_sources::records::Record;
 use saylau_sources::sheet::{RowPlace, Shape, Sheet, whole_number};
 
@@ -75,7 +75,7 @@ pub(crate) fn one_file(path: &Path) -> Result<Bytes, Error> {
     let name = path.file_name().and_then(|name| name.to_str());
     let name = name.ok_or_else(|| Error::new(ErrorKind::NotAFile, path.display().to_string(), msg!("not-a-file")))?;
     let parent = path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    Folder::open(parent)?.read_text(name, &Wanted::default())
+    Folder::open(parent)?.read_text(name, &OpenSettings::default())
 }
 
 /// The column of each field.

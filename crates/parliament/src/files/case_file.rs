@@ -85,9 +85,9 @@ pub fn load_case(path: &Path) -> Result<LoadedCase, Error> {
         }
         (None, None) => None,
         (Some(given), None) => {
-            return Err(toml.complain(given.span(), msg!("state-needs-since")));
+            return Err(toml.error_at(given.span(), msg!("state-needs-since")));
         }
-        (None, Some(given)) => return Err(toml.complain(given.span(), msg!("since-needs-state"))),
+        (None, Some(given)) => return Err(toml.error_at(given.span(), msg!("since-needs-state"))),
     };
     let before = before(&toml, procedure, &format, standing.as_ref())?;
     let mut events = Vec::new();
@@ -102,7 +102,7 @@ pub fn load_case(path: &Path) -> Result<LoadedCase, Error> {
     if let (Some(written), Some(last)) = (&format.until, events.iter().map(|event| event.at.date).max())
         && written.get_ref().0.date < last
     {
-        return Err(toml.complain(written.span(), msg!("events-after-date", last)));
+        return Err(toml.error_at(written.span(), msg!("events-after-date", last)));
     }
     Ok(LoadedCase {
         title: format.title.map(|title| title.0),
@@ -126,7 +126,7 @@ fn before(
         let at = since.get_ref().0;
         if standing.is_none_or(|(_, begun)| begun.is_before(at)) {
             let message = msg!("state-not-earlier", name);
-            return Err(toml.complain(since.span(), message).help(msg!("hint-state-and-since")));
+            return Err(toml.error_at(since.span(), message).help(msg!("hint-state-and-since")));
         }
         before.push((name.to_owned(), at));
     }
@@ -135,7 +135,7 @@ fn before(
         None => Ok(before),
         Some(needed) => {
             let message = msg!("state-date-missing", needed);
-            Err(toml.complain(state.span(), message).help(msg!("hint-add-before", needed)))
+            Err(toml.error_at(state.span(), message).help(msg!("hint-add-before", needed)))
         }
     }
 }
@@ -154,7 +154,7 @@ fn holidays(
     let days = |moments: &[Moment]| moments.iter().map(|moment| moment.0.date).collect::<BTreeSet<_>>();
     let (off, working) = (days(off), days(working));
     if let Some(both) = off.intersection(&working).next() {
-        return Err(toml.complain(at.span(), msg!("day-off-conflict", both)));
+        return Err(toml.error_at(at.span(), msg!("day-off-conflict", both)));
     }
     let corrections =
         off.into_iter().map(|day| (day, false)).chain(working.into_iter().map(|day| (day, true))).collect();

@@ -189,13 +189,13 @@ pub(super) fn check_edition(
             return Ok(());
         }
         let message = msg!("vote-edition-unsupported", edition = EDITION);
-        return Err(toml.complain(edition.span(), message).help(msg!("hint-set-edition", edition = EDITION)));
+        return Err(toml.error_at(edition.span(), message).help(msg!("hint-set-edition", edition = EDITION)));
     }
     if (IN_FORCE_FROM..=IN_FORCE_UNTIL).contains(&at.get_ref().0.date) {
         return Ok(());
     }
     let message = msg!("vote-outside-edition", in_force_from = IN_FORCE_FROM, in_force_until = IN_FORCE_UNTIL);
-    Err(toml.complain(at.span(), message).help(msg!("hint-force-edition", edition = EDITION)))
+    Err(toml.error_at(at.span(), message).help(msg!("hint-force-edition", edition = EDITION)))
 }
 
 /// Converts a table of totals to counts, for a vote on this day.

@@ -158,7 +158,7 @@ pub(crate) fn optional_column(
     let found = sheet.named(written.get_ref())?;
     if found.is_none() {
         let message = msg!("file-column-missing", file = sheet.path(), column = written.get_ref());
-        return Err(toml.complain(written.span(), message).help(columns_of(sheet, written.get_ref())));
+        return Err(toml.error_at(written.span(), message).help(columns_of(sheet, written.get_ref())));
     }
     Ok(found)
 }

@@ -38,7 +38,7 @@ impl VoteList {
     pub fn load(&self) -> Result<LoadedVote, Error> {
         let name = |path: &Path| path.display().to_string();
         let files = std::iter::once(&self.list).chain(&self.roll);
-        let folder = Folder::of_files(files.map(|path| (name(path), path.clone())));
+        let folder = Folder::from_files(files.map(|path| (name(path), path.clone())));
         load(&folder, &TomlText::new("command line", self.vote_toml(name).as_bytes())?)
     }
 

@@ -156,7 +156,7 @@ pub(crate) fn read_roll(
     let spellings = spellings(toml, &msg!("noun-body"), &format.chambers, BODIES, Body::name)?;
     if chamber.is_none() && named.or(only).is_none() {
         let message = msg!("roll-body-ambiguous");
-        return Err(toml.complain(format.file.span(), message).help(msg!("hint-set-body")));
+        return Err(toml.error_at(format.file.span(), message).help(msg!("hint-set-body")));
     }
     let (mut people, mut everybody): (BTreeMap<Body, People>, _) = (BTreeMap::new(), People::default());
     let mut rolls: BTreeMap<Body, Vec<Id>> = BTreeMap::new();
@@ -185,7 +185,7 @@ pub(crate) fn read_roll(
         rolls.entry(body).or_default().push(member);
     }
     let chairperson = format.chairperson.as_ref().map(|name| {
-        let not_there = || toml.complain(name.span(), msg!("not-on-roll", name = name.get_ref()));
+        let not_there = || toml.error_at(name.span(), msg!("not-on-roll", name = name.get_ref()));
         everybody.find(name.get_ref()).cloned().ok_or_else(not_there)
     });
     let chairperson = chairperson.transpose()?;
@@ -227,7 +227,7 @@ pub(crate) fn read_votes(
         _ => None,
     };
     if chamber.is_none() && only.is_none() {
-        return Err(toml.complain(format.file.span(), msg!("votes-chamber-missing")).help(msg!("hint-votes-columns")));
+        return Err(toml.error_at(format.file.span(), msg!("votes-chamber-missing")).help(msg!("hint-votes-columns")));
     }
     let mut rows = VoteRows::default();
     let mut fitted = BTreeMap::new();

@@ -19,7 +19,7 @@ use crate::files::vote_rows::{RollFormat, VoteRows, VotesFormat, read_roll, read
 use saylau_manifest::Name;
 use saylau_sources::error::Error;
 use saylau_sources::folder::{Bytes, Folder};
-use saylau_sources::opening::Wanted;
+use saylau_sources::opening::OpenSettings;
 use saylau_sources::toml_text::TomlText;
 
 /// The name of the file in the folder of a vote.
@@ -100,7 +100,7 @@ pub(crate) fn load(folder: &Folder, toml: &TomlText) -> Result<LoadedVote, Error
         _ => return Err(either(toml, format.motion.span())),
     }
     check_bodies(motion, &loaded.counts)
-        .map_err(|error| toml.complain(format.motion.span(), error.to_message()).help(who_votes(motion)))?;
+        .map_err(|error| toml.error_at(format.motion.span(), error.to_message()).help(who_votes(motion)))?;
     Ok(loaded)
 }
 
@@ -114,8 +114,8 @@ impl LoadedVote {
     ) -> Result<(), Error> {
         let read = |name: &Spanned<String>| {
             folder
-                .read_text(name.get_ref(), &Wanted::default())
-                .map_err(|error| toml.complain(name.span(), error.to_message()))
+                .read_text(name.get_ref(), &OpenSettings::default())
+                .map_err(|error| toml.error_at(name.span(), error.to_message()))
         };
         let (roll_bytes, votes_bytes) = (read(&roll.file)?, read(&votes.file)?);
         let mut rolls = read_roll(toml, roll, &roll_bytes, only_body(self.motion))?;
@@ -164,18 +164,18 @@ impl LoadedVote {
             return match self.counts.iter().find(|count| own && !whole(count)) {
                 None => Ok(()),
                 Some(BodyCount { total, .. }) => Err(toml
-                    .complain(roll.file.span(), msg!("roll-total-missing", total))
+                    .error_at(roll.file.span(), msg!("roll-total-missing", total))
                     .help(msg!("hint-roll-total"))),
             };
         };
         let [count] = self.counts.as_mut_slice() else {
             return Err(toml
-                .complain(total.span(), msg!("total-for-two-chambers"))
+                .error_at(total.span(), msg!("total-for-two-chambers"))
                 .help(msg!("hint-list-both-chambers")));
         };
         if *total.get_ref() < count.total {
             let message = msg!("names-exceed-total", count = count.total);
-            return Err(toml.complain(total.span(), message));
+            return Err(toml.error_at(total.span(), message));
         }
         if *total.get_ref() > count.total {
             count.total = *total.get_ref();
@@ -195,11 +195,11 @@ fn check_not_secret(toml: &TomlText, motion: Motion, facts: &Facts, votes: &Span
     } else {
         return Ok(());
     };
-    Err(toml.complain(votes.span(), message).help(msg!("hint-give-totals")))
+    Err(toml.error_at(votes.span(), message).help(msg!("hint-give-totals")))
 }
 
 fn either(toml: &TomlText, span: std::ops::Range<usize>) -> Error {
-    toml.complain(span, msg!("totals-or-roll-call")).help(msg!("hint-totals-or-roll"))
+    toml.error_at(span, msg!("totals-or-roll-call")).help(msg!("hint-totals-or-roll"))
 }
 
 /// Returns the body that votes on the motion, if only one can.

@@ -20,7 +20,7 @@ use super::digested::{Digest, Digested};
 use super::failure::{Failure, Unpacking, fail};
 use super::kind::{self, Kind};
 use super::workbook::Format;
-use super::{MOST_TEXT, Opened, Seekable, Wanted, decoded, explain, read_head, too_large};
+use super::{MOST_TEXT, OpenSettings, Opened, Seekable, decoded, explain, read_head, too_large};
 use crate::error::{Error, ErrorKind};
 use crate::folder::{digest, is_contained, matches};
 
@@ -122,7 +122,13 @@ fn workbook_in(name: &str, members: &[Member]) -> Result<Option<Format>, Error> 
 
 impl Archive {
     /// Opens the selected member.
-    pub(super) fn open(self, name: &str, raw: Box<dyn Seekable>, most: u64, wanted: &Wanted) -> Result<Opened, Error> {
+    pub(super) fn open(
+        self,
+        name: &str,
+        raw: Box<dyn Seekable>,
+        most: u64,
+        wanted: &OpenSettings,
+    ) -> Result<Opened, Error> {
         if let Some(sheet) = &wanted.sheet {
             let message = msg!("zip-has-no-sheets", sheet);
             return Err(Error::new(ErrorKind::Setting, name, message).help(msg!("hint-unpack-workbook")));
@@ -147,7 +153,7 @@ impl Archive {
     }
 
     /// Returns the requested member, or the only one.
-    fn choose(&self, name: &str, wanted: &Wanted) -> Result<Member, Error> {
+    fn choose(&self, name: &str, wanted: &OpenSettings) -> Result<Member, Error> {
         let asked = wanted.member.as_deref();
         let found: Vec<&Member> = self.members.iter().filter(|member| is_meant(&member.name, wanted)).collect();
         if let [only] = found.as_slice() {
@@ -186,16 +192,16 @@ pub struct Members {
 impl Members {
     /// Returns the names of the candidate members, or `None` if the file is not an archive, is a workbook, or has only
     /// one candidate.
-    pub fn names(name: &str, path: &Path, wanted: &Wanted) -> Result<Option<Vec<String>>, Error> {
+    pub fn names(name: &str, path: &Path, wanted: &OpenSettings) -> Result<Option<Vec<String>>, Error> {
         Self::names_in(name, &InputPath::on_disk(path), wanted)
     }
 
     /// Returns the names of the members, or `None` if the input is not an archive.
-    pub fn names_in(name: &str, path: &InputPath, wanted: &Wanted) -> Result<Option<Vec<String>>, Error> {
+    pub fn names_in(name: &str, path: &InputPath, wanted: &OpenSettings) -> Result<Option<Vec<String>>, Error> {
         path.read_once(wanted, || Ok((Self::read_names(name, path, wanted)?, 0)))
     }
 
-    fn read_names(name: &str, path: &InputPath, wanted: &Wanted) -> Result<Option<Vec<String>>, Error> {
+    fn read_names(name: &str, path: &InputPath, wanted: &OpenSettings) -> Result<Option<Vec<String>>, Error> {
         let mut raw = path.open().map_err(|error| explain(name, error))?;
         if kind::detect(&read_head(name, &mut raw, kind::SIGNATURE_BYTES)?) != Kind::Zip {
             return Ok(None);
@@ -208,12 +214,12 @@ impl Members {
     }
 
     /// Loads an archive into memory, to read its files in sequence.
-    pub fn open(name: &str, path: &Path, wanted: &Wanted) -> Result<Self, Error> {
+    pub fn open(name: &str, path: &Path, wanted: &OpenSettings) -> Result<Self, Error> {
         Self::open_input(name, &InputPath::on_disk(path), wanted)
     }
 
     /// Opens the archive at `path`. `name` is used in errors.
-    pub fn open_input(name: &str, path: &InputPath, wanted: &Wanted) -> Result<Self, Error> {
+    pub fn open_input(name: &str, path: &InputPath, wanted: &OpenSettings) -> Result<Self, Error> {
         let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
         let mut content = Vec::new();
         let file = path.open().map_err(|error| explain(name, error))?;
@@ -264,7 +270,7 @@ impl Members {
 }
 
 /// Returns whether a member matches the requested name.
-fn is_meant(member: &str, wanted: &Wanted) -> bool {
+fn is_meant(member: &str, wanted: &OpenSettings) -> bool {
     wanted.member.as_ref().map_or_else(|| !is_metadata(member), |pattern| matches(pattern, member))
 }
 

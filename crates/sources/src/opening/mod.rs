@@ -61,7 +61,7 @@ type ShortText = (Arc<[u8]>, Option<ReadAs>, Digest);
 
 /// Options for opening a file, from `election.toml`.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Wanted {
+pub struct OpenSettings {
     /// The encoding of the text. It is detected if `None`.
     pub encoding: Option<Encoding>,
     /// Whether an absent encoding is detected by `chardetng`, rather than by the rules for `election.toml`.
@@ -78,7 +78,7 @@ pub struct Wanted {
     pub max_bytes: Option<u64>,
 }
 
-impl Default for Wanted {
+impl Default for OpenSettings {
     fn default() -> Self {
         Self {
             encoding: None,
@@ -122,7 +122,7 @@ pub(crate) fn has_parts(head: &[u8]) -> bool {
 }
 
 /// Opens a file whose bytes are in memory.
-pub(crate) fn whole(name: &str, raw: Vec<u8>, wanted: &Wanted, books: &Workbooks) -> Result<Text, Error> {
+pub(crate) fn whole(name: &str, raw: Vec<u8>, wanted: &OpenSettings, books: &Workbooks) -> Result<Text, Error> {
     let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
     let length = u64::try_from(raw.len()).unwrap_or(u64::MAX);
     if kind::detect(&raw) == Kind::Text {
@@ -144,10 +144,10 @@ fn read_all(
     name: &str,
     raw: Box<dyn Seekable>,
     length: u64,
-    wanted: &Wanted,
+    wanted: &OpenSettings,
     books: &Workbooks,
 ) -> Result<Text, Error> {
-    let bound = Wanted { max_bytes: Some(wanted.max_bytes.unwrap_or(MOST_TEXT)), ..wanted.clone() };
+    let bound = OpenSettings { max_bytes: Some(wanted.max_bytes.unwrap_or(MOST_TEXT)), ..wanted.clone() };
     let mut opened = from_seekable(name, raw, length, &bound, books)?;
     let mut content = Vec::new();
     opened.text.read_to_end(&mut content).map_err(|error| explain(name, error))?;
@@ -155,7 +155,7 @@ fn read_all(
 }
 
 /// Reads the whole text of an opened file, up to the in-memory limit.
-pub fn read_whole(name: &str, text: impl Read, wanted: &Wanted) -> Result<Vec<u8>, Error> {
+pub fn read_whole(name: &str, text: impl Read, wanted: &OpenSettings) -> Result<Vec<u8>, Error> {
     let mut content = Vec::new();
     let mut text = Bounded::new(text, wanted.max_bytes.unwrap_or(MOST_TEXT));
     text.read_to_end(&mut content).map_err(|error| explain(name, error))?;
@@ -163,28 +163,28 @@ pub fn read_whole(name: &str, text: impl Read, wanted: &Wanted) -> Result<Vec<u8
 }
 
 /// Opens a file for reading as a stream.
-pub fn stream(name: &str, path: &Path, wanted: &Wanted) -> Result<Opened, Error> {
+pub fn stream(name: &str, path: &Path, wanted: &OpenSettings) -> Result<Opened, Error> {
     InputPath::on_disk(path).stream(name, wanted)
 }
 
 /// Rejects a file whose text exceeds the in-memory limit, before its rows are parsed. Other errors are left to the
 /// reader.
-pub fn check_text_size(name: &str, path: &Path, wanted: &Wanted) -> Result<(), Error> {
+pub fn check_text_size(name: &str, path: &Path, wanted: &OpenSettings) -> Result<(), Error> {
     InputPath::on_disk(path).check_text_size(name, wanted)
 }
 
 impl InputPath {
     /// See [`stream`].
-    pub fn stream(&self, name: &str, wanted: &Wanted) -> Result<Opened, Error> {
+    pub fn stream(&self, name: &str, wanted: &OpenSettings) -> Result<Opened, Error> {
         self.stream_into(None, name, wanted)
     }
 
     /// Like [`stream`], for a caller that reads to the end, so that the file can be copied at the same time.
-    pub fn stream_to_count(&self, name: &str, wanted: &Wanted) -> Result<Opened, Error> {
+    pub fn stream_to_count(&self, name: &str, wanted: &OpenSettings) -> Result<Opened, Error> {
         self.stream_into(self.begin_copy(), name, wanted)
     }
 
-    fn stream_into(&self, copy: Option<Arc<EarlyCopy>>, name: &str, wanted: &Wanted) -> Result<Opened, Error> {
+    fn stream_into(&self, copy: Option<Arc<EarlyCopy>>, name: &str, wanted: &OpenSettings) -> Result<Opened, Error> {
         let is_short =
             copy.is_none() && self.is_shared() && self.length().is_some_and(|length| length <= MAX_SHARED_BYTES);
         match is_short.then(|| self.short_text(name, wanted)).transpose()?.flatten() {
@@ -197,7 +197,7 @@ impl InputPath {
 
     /// Returns the whole text, unless it is long or damaged. A streaming reader then reports the damage at its
     /// location.
-    fn short_text(&self, name: &str, wanted: &Wanted) -> Result<Option<ShortText>, Error> {
+    fn short_text(&self, name: &str, wanted: &OpenSettings) -> Result<Option<ShortText>, Error> {
         self.read_once(wanted, || {
             let (opened, mut text) = (self.open_stream(None, name, wanted)?, Vec::new());
             let is_whole = opened
@@ -211,7 +211,7 @@ impl InputPath {
     }
 
     /// Returns the names of a workbook's visible sheets. The list is empty for other files and on errors.
-    pub fn sheet_names(&self, wanted: &Wanted) -> Vec<String> {
+    pub fn sheet_names(&self, wanted: &OpenSettings) -> Vec<String> {
         let names = || {
             let (length, mut raw) = (self.length()?, self.open().ok()?);
             let kind = kind::detect(&read_head("", &mut raw, kind::SIGNATURE_BYTES).ok()?);
@@ -226,7 +226,7 @@ impl InputPath {
         self.read_once(wanted, || Ok::<_, Error>((names().unwrap_or_default(), 0))).unwrap_or_default()
     }
 
-    fn open_stream(&self, copy: Option<Arc<EarlyCopy>>, name: &str, wanted: &Wanted) -> Result<Opened, Error> {
+    fn open_stream(&self, copy: Option<Arc<EarlyCopy>>, name: &str, wanted: &OpenSettings) -> Result<Opened, Error> {
         if let Some(opened) = copy.is_none().then(|| self.reopen_workbook(name, wanted)).flatten() {
             return opened;
         }
@@ -242,19 +242,19 @@ impl InputPath {
     }
 
     /// Opens a sheet, if this is the workbook that was opened last.
-    pub(crate) fn reopen_workbook(&self, name: &str, wanted: &Wanted) -> Option<Result<Opened, Error>> {
+    pub(crate) fn reopen_workbook(&self, name: &str, wanted: &OpenSettings) -> Option<Result<Opened, Error>> {
         workbook::open_again_at(name, self, wanted)
     }
 
     /// See [`check_text_size`].
-    pub fn check_text_size(&self, name: &str, wanted: &Wanted) -> Result<(), Error> {
+    pub fn check_text_size(&self, name: &str, wanted: &OpenSettings) -> Result<(), Error> {
         let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
         let mut file = self.open().map_err(|error| explain(name, error))?;
         let kind = kind::detect(&read_head(name, &mut file, kind::SIGNATURE_BYTES)?);
         let refused = match kind {
             Kind::Text if self.length() > Some(most) => Err(too_large(name, most)),
             Kind::Gzip | Kind::Zstd | Kind::Zip => {
-                self.stream(name, &Wanted { max_bytes: Some(most), ..wanted.clone() }).and_then(|mut opened| {
+                self.stream(name, &OpenSettings { max_bytes: Some(most), ..wanted.clone() }).and_then(|mut opened| {
                     // An archive declares the lengths of its members.
                     let text = if kind == Kind::Zip { Ok(0) } else { io::copy(&mut opened.text, &mut io::sink()) };
                     text.map(drop).map_err(|error| explain(name, error))
@@ -267,7 +267,7 @@ impl InputPath {
 }
 
 /// Opens a non-seekable source, such as standard input. Archives and workbooks are loaded into memory.
-pub fn from_stream(name: &str, mut raw: Box<dyn Read + Send>, wanted: &Wanted) -> Result<Opened, Error> {
+pub fn from_stream(name: &str, mut raw: Box<dyn Read + Send>, wanted: &OpenSettings) -> Result<Opened, Error> {
     let head = read_head(name, &mut raw, kind::SIGNATURE_BYTES)?;
     match kind::detect(&head) {
         Kind::Zip | Kind::CompoundFile => {
@@ -286,7 +286,7 @@ fn from_seekable(
     name: &str,
     mut raw: Box<dyn Seekable>,
     length: u64,
-    wanted: &Wanted,
+    wanted: &OpenSettings,
     books: &Workbooks,
 ) -> Result<Opened, Error> {
     let head = read_head(name, &mut raw, kind::SIGNATURE_BYTES)?;
@@ -315,7 +315,7 @@ fn from_seekable(
 }
 
 /// Opens a plain or compressed text.
-fn packed(name: &str, kind: Kind, raw: (Digested, Stamp), length: u64, wanted: &Wanted) -> Result<Opened, Error> {
+fn packed(name: &str, kind: Kind, raw: (Digested, Stamp), length: u64, wanted: &OpenSettings) -> Result<Opened, Error> {
     reject_part_options(name, wanted)?;
     let (raw, stamp) = raw;
     let bound = text_limit(length, wanted);
@@ -337,7 +337,7 @@ fn decoded(
     mut text: Box<dyn Read + Send>,
     mut read_as: ReadAs,
     stamp: Stamp,
-    wanted: &Wanted,
+    wanted: &OpenSettings,
 ) -> Result<Opened, Error> {
     let mut head = read_head(name, &mut text, HEAD)?;
     if read_as.container.is_some() && kind::detect(&head) != Kind::Text {
@@ -365,7 +365,7 @@ fn decoded(
 }
 
 /// Returns the requested encoding, or else the detected one.
-fn encoding_of(name: &str, head: &[u8], wanted: &Wanted) -> Result<Encoding, Error> {
+fn encoding_of(name: &str, head: &[u8], wanted: &OpenSettings) -> Result<Encoding, Error> {
     match wanted.encoding {
         // The option applies to all files of a count, some of which may be Unicode.
         Some(asked) if wanted.guesses => Ok(asked.check(name, head).unwrap_or_else(|_| Encoding::detect(head))),
@@ -390,12 +390,12 @@ fn check_gzip_size(name: &str, mut raw: &mut dyn Seekable, most: u64) -> Result<
 }
 
 /// Returns the limit on the text of a file of this length.
-fn text_limit(length: u64, wanted: &Wanted) -> u64 {
+fn text_limit(length: u64, wanted: &OpenSettings) -> u64 {
     wanted.max_bytes.unwrap_or_else(|| length.saturating_mul(MAX_RATIO).max(MOST_TEXT))
 }
 
 /// Fails if a member or sheet is requested from a file that has none.
-fn reject_part_options(name: &str, wanted: &Wanted) -> Result<(), Error> {
+fn reject_part_options(name: &str, wanted: &OpenSettings) -> Result<(), Error> {
     let (message, help) = match (&wanted.member, &wanted.sheet) {
         (Some(member), _) => (msg!("file-not-archive", member), msg!("hint-remove-member")),
         (_, Some(sheet)) => (msg!("file-not-workbook", sheet), msg!("hint-remove-sheet")),

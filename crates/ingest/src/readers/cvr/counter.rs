@@ -595,7 +595,7 @@ impl Take for CvrCounter<'_> {
     }
 
     fn needs_digest(&self) -> bool {
-        self.digests == Digests::Wanted
+        self.digests == Digests::Compute
     }
 
     fn leave(&mut self, sheet: &Sheet) {
@@ -692,7 +692,7 @@ pub(super) fn require_named_contests(scope: &Scope, source: &SourceSettings, fou
     let listed: BTreeSet<&str> = found.iter().map(String::as_str).collect();
     let list = listed.iter().take(MAX_LISTED_CONTESTS).map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ");
     let list = msg!("hint-file-contests", list, more = if listed.len() > MAX_LISTED_CONTESTS { ", …" } else { "" });
-    let error = scope.file.complain(missing.span(), msg!("contest-not-on-ballots", contest = missing.get_ref()));
+    let error = scope.file.error_at(missing.span(), msg!("contest-not-on-ballots", contest = missing.get_ref()));
     let meant = did_you_mean(missing.get_ref(), listed.iter().copied());
     Err(error.help(msg!("concatenated", first = meant, second = list)))
 }

@@ -90,7 +90,7 @@ fn result_files(result: &InputPath, place: &str) -> Vec<(InputPath, String)> {
 /// Opens a result folder. Returns `None` if its record is damaged.
 pub(super) fn open(result: &InputPath) -> Result<Option<PartResult>, Error> {
     let place = result.file_name().map_or("result".into(), |name| name.to_string_lossy());
-    Ok(ResultFiles::open(&Folder::of_inputs(&result_files(result, &place)), &place)?.read().ok())
+    Ok(ResultFiles::open(&Folder::from_inputs(&result_files(result, &place)), &place)?.read().ok())
 }
 
 impl<'c> Submission<'c> {

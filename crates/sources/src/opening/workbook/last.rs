@@ -13,7 +13,7 @@ use super::unseen::HiddenContent;
 use crate::error::Error;
 use crate::file_version::FileVersion;
 use crate::input::InputPath;
-use crate::opening::{Digest, MOST_TEXT, Wanted};
+use crate::opening::{Digest, MOST_TEXT, OpenSettings};
 
 /// The maximum size of a cached file, and of its cached text.
 const MAX_CACHED_BYTES: usize = 64 << 20;
@@ -63,7 +63,7 @@ pub(super) struct Taken {
     bytes: usize,
 }
 
-fn options(wanted: &Wanted) -> (u8, u64, bool) {
+fn options(wanted: &OpenSettings) -> (u8, u64, bool) {
     (wanted.delimiter, wanted.max_bytes.unwrap_or(MOST_TEXT), wanted.counts_unseen)
 }
 
@@ -73,7 +73,7 @@ impl Book {
         content: Vec<u8>,
         digest: Digest,
         format: Format,
-        wanted: &Wanted,
+        wanted: &OpenSettings,
         books: &Workbooks,
     ) -> Arc<Self> {
         let unseen = Arc::clone(&books.unseen);
@@ -85,12 +85,17 @@ impl Book {
     }
 
     /// Returns the cached workbook if a file of this length has the same bytes.
-    pub(super) fn last(file: &mut dyn Read, length: u64, wanted: &Wanted, books: &Workbooks) -> Option<Arc<Self>> {
+    pub(super) fn last(
+        file: &mut dyn Read,
+        length: u64,
+        wanted: &OpenSettings,
+        books: &Workbooks,
+    ) -> Option<Arc<Self>> {
         Self::last_of_length(length, wanted, books).filter(|book| book.has_bytes_of(file))
     }
 
     /// Like [`last`](Self::last), but reads an unchanged input only once, however many of its sheets are opened.
-    pub(super) fn last_at(path: &InputPath, wanted: &Wanted) -> Option<Arc<Self>> {
+    pub(super) fn last_at(path: &InputPath, wanted: &OpenSettings) -> Option<Arc<Self>> {
         let book = Self::last_of_length(path.length()?, wanted, path.workbooks())?;
         let (version, mut known) = (path.version(), book.version.lock().unwrap_or_else(PoisonError::into_inner));
         if version.is_none() || version != *known {
@@ -103,7 +108,7 @@ impl Book {
         Some(book)
     }
 
-    fn last_of_length(length: u64, wanted: &Wanted, books: &Workbooks) -> Option<Arc<Self>> {
+    fn last_of_length(length: u64, wanted: &OpenSettings, books: &Workbooks) -> Option<Arc<Self>> {
         let last = books.last.lock().unwrap_or_else(PoisonError::into_inner).clone();
         last.filter(|book| (book.options, book.digest.length) == (options(wanted), length))
     }

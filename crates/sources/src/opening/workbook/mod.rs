@@ -27,7 +27,7 @@ pub(crate) use self::last::Workbooks;
 use self::last::{Book, Taken};
 use super::archive::check_unpacked_size;
 use super::digested::{Digested, Stamp};
-use super::{MOST_TEXT, Opened, Seekable, Wanted, bounded, explain};
+use super::{MOST_TEXT, OpenSettings, Opened, Seekable, bounded, explain};
 use crate::error::{Error, ErrorKind};
 use crate::input::InputPath;
 use crate::nearest::did_you_mean;
@@ -69,7 +69,7 @@ pub(super) fn open(
     name: &str,
     raw: Box<dyn Seekable>,
     format: Format,
-    wanted: &Wanted,
+    wanted: &OpenSettings,
     books: &Workbooks,
 ) -> Result<Opened, Error> {
     reject_text_options(name, wanted)?;
@@ -80,7 +80,7 @@ fn read_book(
     name: &str,
     raw: Box<dyn Seekable>,
     format: Format,
-    wanted: &Wanted,
+    wanted: &OpenSettings,
     books: &Workbooks,
 ) -> Result<Arc<Book>, Error> {
     let (file, stamp) = Digested::new(raw);
@@ -96,7 +96,7 @@ pub(super) fn sheet_names(
     mut raw: Box<dyn Seekable>,
     length: u64,
     format: Format,
-    wanted: &Wanted,
+    wanted: &OpenSettings,
     books: &Workbooks,
 ) -> Option<Vec<String>> {
     reject_text_options("", wanted).ok()?;
@@ -112,7 +112,7 @@ pub(super) fn sheet_names(
             let Some((all, _)) = library("", format, &content, wanted)? else { return ods::names(&content, wanted) };
             taken.sheets = all;
         }
-        names("", &taken.sheets, &Wanted::default())
+        names("", &taken.sheets, &OpenSettings::default())
     };
     catch_unwind(AssertUnwindSafe(list)).ok()?.ok()
 }
@@ -122,7 +122,7 @@ pub(super) fn open_again(
     name: &str,
     raw: &mut dyn Read,
     length: u64,
-    wanted: &Wanted,
+    wanted: &OpenSettings,
     books: &Workbooks,
 ) -> Option<Result<Opened, Error>> {
     Book::last(raw, length, wanted, books)
@@ -130,11 +130,11 @@ pub(super) fn open_again(
 }
 
 /// Like [`open_again`], without reading an input that is known to be that workbook.
-pub(super) fn open_again_at(name: &str, path: &InputPath, wanted: &Wanted) -> Option<Result<Opened, Error>> {
+pub(super) fn open_again_at(name: &str, path: &InputPath, wanted: &OpenSettings) -> Option<Result<Opened, Error>> {
     Book::last_at(path, wanted).map(|book| reject_text_options(name, wanted).and_then(|()| opened(name, &book, wanted)))
 }
 
-fn reject_text_options(name: &str, wanted: &Wanted) -> Result<(), Error> {
+fn reject_text_options(name: &str, wanted: &OpenSettings) -> Result<(), Error> {
     if let Some(member) = &wanted.member {
         let message = msg!("workbook-has-no-members", member);
         return Err(Error::new(ErrorKind::Setting, name, message).help(msg!("hint-select-sheet")));
@@ -147,7 +147,7 @@ fn reject_text_options(name: &str, wanted: &Wanted) -> Result<(), Error> {
     Ok(())
 }
 
-fn opened(name: &str, book: &Book, wanted: &Wanted) -> Result<Opened, Error> {
+fn opened(name: &str, book: &Book, wanted: &OpenSettings) -> Result<Opened, Error> {
     let taken = &mut *book.taken.lock().unwrap_or_else(PoisonError::into_inner);
     let sheet = wanted.sheet.as_ref().or(taken.chosen.as_ref());
     let (sheet, text) = if let Some((sheet, text)) = sheet.and_then(|sheet| taken.texts.get_key_value(sheet)) {
@@ -171,7 +171,12 @@ fn opened(name: &str, book: &Book, wanted: &Wanted) -> Result<Opened, Error> {
 }
 
 /// Returns the bytes of a workbook after validating them for calamine.
-fn checked_content<'b>(name: &str, book: &'b Book, taken: &mut Taken, wanted: &Wanted) -> Result<Cow<'b, [u8]>, Error> {
+fn checked_content<'b>(
+    name: &str,
+    book: &'b Book,
+    taken: &mut Taken,
+    wanted: &OpenSettings,
+) -> Result<Cow<'b, [u8]>, Error> {
     let (most, format) = (wanted.max_bytes.unwrap_or(MOST_TEXT), book.format);
     let mut content = Cow::from(&book.content[..]);
     match format {
@@ -189,7 +194,7 @@ fn library<'l>(
     name: &'l str,
     format: Format,
     content: &'l [u8],
-    wanted: &'l Wanted,
+    wanted: &'l OpenSettings,
 ) -> Result<Option<Library<'l>>, Error> {
     let read = match format {
         Format::Xlsx => open_xlsx,
@@ -201,7 +206,12 @@ fn library<'l>(
 }
 
 /// Returns the name and text of the selected sheet.
-fn extract_sheet(name: &str, book: &Book, taken: &mut Taken, wanted: &Wanted) -> Result<(String, Arc<[u8]>), Error> {
+fn extract_sheet(
+    name: &str,
+    book: &Book,
+    taken: &mut Taken,
+    wanted: &OpenSettings,
+) -> Result<(String, Arc<[u8]>), Error> {
     let content = checked_content(name, book, taken, wanted)?;
     let Some((all, mut read)) = library(name, book.format, &content, wanted)? else {
         let (sheet, text) = ods::read(name, &content, wanted)?;
@@ -213,7 +223,7 @@ fn extract_sheet(name: &str, book: &Book, taken: &mut Taken, wanted: &Wanted) ->
     let text = book.finish(taken, name, &sheet, text)?;
     // A caller that asks for a second sheet probably reads them all. Errors in other sheets are reported when those are
     // requested.
-    for other in if is_second { names(name, &taken.sheets, &Wanted::default())? } else { Vec::new() } {
+    for other in if is_second { names(name, &taken.sheets, &OpenSettings::default())? } else { Vec::new() } {
         if taken.has_room() && !taken.texts.contains_key(&other) {
             let Ok(Ok(text)) = catch_unwind(AssertUnwindSafe(|| read(&other))) else { break };
             _ = (!text.is_empty()).then(|| book.finish(taken, name, &other, text));
@@ -228,7 +238,7 @@ pub(super) fn broken(name: &str, format: Format, why: &dyn ToMessage) -> Error {
         .help(msg!("hint-save-again"))
 }
 
-fn open_xlsx<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> Result<Library<'l>, Error> {
+fn open_xlsx<'l>(name: &'l str, content: &'l [u8], wanted: &'l OpenSettings) -> Result<Library<'l>, Error> {
     let failed = move |error: XlsxError| broken(name, Format::Xlsx, &error.to_string());
     let (mut book, mut parts) = (Xlsx::new(Cursor::new(content)).map_err(failed)?, xlsx::Parts::from_xlsx(content));
     let all = book.sheets_metadata().to_vec();
@@ -253,7 +263,7 @@ fn is_hidden(sheet: &Sheet) -> bool {
 }
 
 /// Returns the candidate sheets, in order.
-fn names(name: &str, sheets: &[Sheet], wanted: &Wanted) -> Result<Vec<String>, Error> {
+fn names(name: &str, sheets: &[Sheet], wanted: &OpenSettings) -> Result<Vec<String>, Error> {
     let tables = || sheets.iter().filter(|sheet| sheet.typ == SheetType::WorkSheet);
     let visible = tables().filter(|sheet| sheet.visible == SheetVisible::Visible).map(|sheet| sheet.name.clone());
     if let Some(asked) = &wanted.sheet {
@@ -281,7 +291,7 @@ pub(super) fn one_of(name: &str, asked: &str, all: &[&str]) -> Result<String, Er
 fn choose(
     name: &str,
     all: &[Sheet],
-    wanted: &Wanted,
+    wanted: &OpenSettings,
     mut text: impl FnMut(&str) -> Result<SheetText, Error>,
 ) -> Result<(String, SheetText), Error> {
     let sheets = names(name, all, wanted)?;

@@ -14,14 +14,14 @@ use saylau_i18n::message::{ToMessage, msg};
 use zip::ZipArchive;
 
 use crate::error::{Error, ErrorKind};
-use crate::opening::Wanted;
+use crate::opening::OpenSettings;
 use crate::opening::workbook::cell::{boolean, number};
 use crate::opening::workbook::one_of;
 use crate::opening::workbook::text::{Layout, SheetText};
 use crate::opening::workbook::unseen::{HiddenContent, with_footnotes};
 
 /// Reads the requested sheet, or the first non-empty one. Returns its name and text.
-pub(super) fn read(name: &str, content: &[u8], wanted: &Wanted) -> Result<(String, SheetText), Error> {
+pub(super) fn read(name: &str, content: &[u8], wanted: &OpenSettings) -> Result<(String, SheetText), Error> {
     let is_meant = |sheet: &str, is_hidden: bool| wanted.sheet.as_ref().map_or(!is_hidden, |asked| asked == sheet);
     let found = search(name, content, wanted, &is_meant)?;
     let empty = || Error::new(ErrorKind::Empty, name, msg!("workbook-empty"));
@@ -37,7 +37,7 @@ pub(super) fn read(name: &str, content: &[u8], wanted: &Wanted) -> Result<(Strin
 }
 
 /// Returns the names of the visible sheets.
-pub(super) fn names(content: &[u8], wanted: &Wanted) -> Result<Vec<String>, Error> {
+pub(super) fn names(content: &[u8], wanted: &OpenSettings) -> Result<Vec<String>, Error> {
     Ok(search("", content, wanted, &|_, _| false)?.visible())
 }
 
@@ -56,7 +56,12 @@ impl Found {
 }
 
 /// Reads the first sheet that `is_meant` accepts, given its name and whether it is hidden.
-fn search(name: &str, content: &[u8], wanted: &Wanted, is_meant: &dyn Fn(&str, bool) -> bool) -> Result<Found, Error> {
+fn search(
+    name: &str,
+    content: &[u8],
+    wanted: &OpenSettings,
+    is_meant: &dyn Fn(&str, bool) -> bool,
+) -> Result<Found, Error> {
     let mut zip = ZipArchive::new(Cursor::new(content)).map_err(|error| broken(name, &error.to_string()))?;
     let file = zip.by_name("content.xml").map_err(|error| broken(name, &error.to_string()))?;
     let mut xml = Reader::from_reader(BufReader::new(file));
@@ -131,7 +136,7 @@ struct Sheets<'a, R> {
     name: &'a str,
     xml: Reader<R>,
     buffer: Vec<u8>,
-    wanted: &'a Wanted,
+    wanted: &'a OpenSettings,
     /// The styles of hidden sheets.
     hidden: BTreeSet<String>,
     /// The styles of superscript text.

@@ -10,7 +10,7 @@ use super::unseen::HiddenContent;
 use crate::cells::quote_if_needed;
 use crate::error::{Error, ErrorKind};
 use crate::opening::bounded::too_large;
-use crate::opening::{MOST_TEXT, Wanted};
+use crate::opening::{MOST_TEXT, OpenSettings};
 use saylau_i18n::message::msg;
 
 /// The formats' limits on rows and columns.
@@ -51,7 +51,7 @@ pub(super) struct SheetText {
 
 impl SheetText {
     /// Creates a sheet without cells.
-    pub(super) fn new(wanted: &Wanted, mut layout: Layout) -> Self {
+    pub(super) fn new(wanted: &OpenSettings, mut layout: Layout) -> Self {
         layout.merged.sort_unstable_by(|left, right| right.cmp(left));
         Self {
             delimiter: char::from(wanted.delimiter),
@@ -214,7 +214,7 @@ mod tests {
     use super::*;
 
     fn empty(delimiter: u8, most: u64) -> SheetText {
-        SheetText::new(&Wanted { delimiter, max_bytes: Some(most), ..Wanted::default() }, Layout::default())
+        SheetText::new(&OpenSettings { delimiter, max_bytes: Some(most), ..OpenSettings::default() }, Layout::default())
     }
 
     #[test]

@@ -18,7 +18,7 @@ use super::xls_texts::shared_texts;
 use super::{Format, Library, broken};
 use crate::error::Error;
 use crate::opening::bounded::too_large;
-use crate::opening::{MOST_TEXT, Wanted};
+use crate::opening::{MOST_TEXT, OpenSettings};
 
 /// The memory that calamine allocates per cell, even an empty one.
 const CELL: u64 = 32;
@@ -38,7 +38,7 @@ pub(super) fn sanitise(name: &str, content: &mut [u8], most: u64) -> Result<(), 
 }
 
 /// Reads a sanitised workbook. calamine loads whole sheets into memory.
-pub(super) fn read<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> Result<Library<'l>, Error> {
+pub(super) fn read<'l>(name: &'l str, content: &'l [u8], wanted: &'l OpenSettings) -> Result<Library<'l>, Error> {
     let failed = move |error: calamine::XlsError| broken(name, Format::Xls, &error.to_string());
     let mut options = XlsOptions::default();
     options.max_cells = usize::try_from(wanted.max_bytes.unwrap_or(MOST_TEXT) / CELL).unwrap_or(usize::MAX);
@@ -247,7 +247,7 @@ fn sheet(stream: &[u8], place: usize, texts: &[u64]) -> Result<(u64, usize), Ref
 mod tests {
     use super::*;
     use crate::error::ErrorKind;
-    use crate::opening::Wanted;
+    use crate::opening::OpenSettings;
 
     const BOOK: &[u8] = include_bytes!("../../../../../fixtures/inputs/an-old-workbook/protocols.xls");
 
@@ -264,9 +264,14 @@ mod tests {
     #[test]
     fn wide_characters_ignore_declared_code_page() {
         let text = |book: &[u8]| {
-            crate::opening::whole("book.xls", book.to_vec(), &Wanted::default(), &crate::opening::Workbooks::default())
-                .unwrap()
-                .content
+            crate::opening::whole(
+                "book.xls",
+                book.to_vec(),
+                &OpenSettings::default(),
+                &crate::opening::Workbooks::default(),
+            )
+            .unwrap()
+            .content
         };
         let of_unicode = [0x42, 0, 2, 0, 0xB0, 4];
         let at = BOOK.windows(6).position(|bytes| bytes == of_unicode).unwrap();
@@ -299,7 +304,7 @@ mod tests {
     #[test]
     fn cell_count_is_limited() {
         let read = |most| {
-            read("book.xls", BOOK, &Wanted { max_bytes: Some(most), ..Wanted::default() })
+            read("book.xls", BOOK, &OpenSettings { max_bytes: Some(most), ..OpenSettings::default() })
                 .map(drop)
                 .map_err(|error| error.kind())
         };

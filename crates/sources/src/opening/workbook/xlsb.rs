@@ -15,7 +15,7 @@ use super::text::{Layout, SheetText};
 use super::xlsx::Parts;
 use super::{Format, Library, broken, cell};
 use crate::error::Error;
-use crate::opening::Wanted;
+use crate::opening::OpenSettings;
 
 /// The limit on the bytes moved while decoding all formulas, which is a few seconds of work.
 const MAX_MOVED_BYTES: u64 = 1 << 36;
@@ -50,7 +50,7 @@ fn moved(member: &[u8]) -> u64 {
 }
 
 /// Reads a validated workbook.
-pub(super) fn read<'l>(name: &'l str, content: &'l [u8], wanted: &'l Wanted) -> Result<Library<'l>, Error> {
+pub(super) fn read<'l>(name: &'l str, content: &'l [u8], wanted: &'l OpenSettings) -> Result<Library<'l>, Error> {
     let failed = move |error: XlsbError| broken(name, Format::Xlsb, &error.to_string());
     let (mut book, mut parts) = (Xlsb::new(Cursor::new(content)).map_err(failed)?, Parts::from_xlsb(content, sheets));
     let all = book.sheets_metadata().to_vec();
