@@ -8,6 +8,7 @@ use saylau::{Area, Election, ElectionResult, Input, Kind, Rule, verify_with_inpu
 
 use super::totals::Rng;
 use super::{Workdir, numbered};
+use crate::program::stride;
 use crate::verify::second_program;
 
 const DECISION: &str = "--reason Stuffing --decided-by Court --decided-on 2005-12-08";
@@ -59,7 +60,7 @@ fn votes(result: &ElectionResult) -> Vec<(String, u64)> {
 #[test]
 fn annulling_a_station_gives_the_count_without_it() {
     let mut random = Rng(144);
-    for case in 0..12 {
+    for case in 0..12 / stride(3) {
         let (stations, are_ballots) = (3 + random.below(4), case % 2 == 1);
         let mut rows_of = |station: usize| {
             let mut rows = String::new();

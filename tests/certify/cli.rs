@@ -321,8 +321,11 @@ fn result_does_not_replace_working_directory() {
 fn suggested_command_runs_verbatim() {
     let scratch = tempfile::tempdir().unwrap();
     let protocols = majilis_2004().join("protocols.csv");
-    for (command, from) in [("generate", &majilis_2004()), ("init", &protocols)] {
-        let run = spawn_in(&scratch, [command, from.to_str().unwrap(), "--out", &format!("my {command}/")]);
+    for (command, from, options) in
+        [("generate", &majilis_2004(), &["--stations=20", "--ballots=none"][..]), ("init", &protocols, &[])]
+    {
+        let out = format!("my {command}/");
+        let run = spawn_in(&scratch, [&[command, from.to_str().unwrap(), "--out", &out], options].concat());
         let next = format!("saylau certify 'my {command}' --out 'my {command}-result'");
         assert!(run.stdout.contains(&next), "{}{}", run.stdout, run.stderr);
     }

@@ -48,7 +48,9 @@ fn resolves(page: &Path, link: &str) -> bool {
 
 /// Returns the files in `docs/` that a text mentions.
 fn documents(text: &str) -> Vec<&str> {
-    let words = text.split(|letter: char| !letter.is_ascii_alphanumeric() && !"/.-_".contains(letter));
+    let lines = text.split('\n').filter(|line| line.contains("docs/"));
+    let words =
+        lines.flat_map(|line| line.split(|letter: char| !letter.is_ascii_alphanumeric() && !"/.-_".contains(letter)));
     let paths = words.map(|word| word.trim_matches(['.', '/']));
     paths.filter(|path| path.starts_with("docs/") && Path::new(path).extension().is_some()).collect()
 }

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::fit::misfit;
-use crate::program::{Run, fixtures, saylau};
+use crate::program::{Run, fixtures, saylau, stride};
 use serde_json::{Value, json};
 
 fn by_name() -> PathBuf {
@@ -59,7 +59,7 @@ fn check_changes(file: &Path, whole: &[u8], places: impl IntoIterator<Item = usi
 
 #[test]
 fn vote_fixtures_verify_with_and_without_inputs() {
-    for (folder, exit) in votes() {
+    for (folder, exit) in votes().into_iter().step_by(stride(4)) {
         let scratch = tempfile::tempdir().unwrap();
         let out = scratch.path().join("out");
         let run = if exit == 3 { vote(&folder, &out, &["--provisional"]) } else { vote(&folder, &out, &[]) };
@@ -106,7 +106,7 @@ fn modified_output_is_detected() {
     for file in files(&out) {
         let whole = fs::read(&file).unwrap();
         let last = whole.len() - 1;
-        let places = (0..last).step_by(last.div_ceil(20)).chain([last]);
+        let places = (0..last).step_by(last.div_ceil(20 / stride(4))).chain([last]);
         check_changes(&file, &whole, places, || verify(&out, None));
     }
     assert_eq!(verify(&out, None).code, Some(0));

@@ -12,10 +12,11 @@ use tempfile::TempDir;
 
 use crate::program::{Run, fixtures, saylau, stride};
 
-/// Copies the released fixtures, and adds its release's shared `verify.html` to each result.
-pub(super) fn released() -> TempDir {
+/// Copies `part` of `fixtures/released/`, which may be `""` for all of it. Each result gets the `verify.html` of its
+/// release.
+pub(super) fn released(part: &str) -> TempDir {
     let folder = tempfile::tempdir().unwrap();
-    copy(&fixtures().join("released"), folder.path());
+    copy(&fixtures().join("released").join(part), &folder.path().join(part));
     for record in records(folder.path()) {
         let result = record.parent().unwrap();
         let release = result.ancestors().find(|folder| folder.join("verify.html").is_file()).unwrap();
@@ -90,7 +91,7 @@ fn reseal(result: &Path, name: &str, old: &[u8]) {
 /// Raise the version in `Cargo.toml` before changing them.
 #[test]
 fn released_results_audits_and_proofs_verify() {
-    let folder = released();
+    let folder = released("");
     let (mut wrong, mut opened) = (Vec::new(), 0);
     let mut hold = |file: &Path, run: &Run| {
         opened += 1;
@@ -122,7 +123,7 @@ fn released_results_audits_and_proofs_verify() {
 #[test]
 fn verify_reports_uncompared_original() {
     const CAVEAT: &str = "it was not compared with its original";
-    let folder = released();
+    let folder = released("");
     for record in records(folder.path()) {
         let result = record.parent().unwrap();
         let definition = fs::read_to_string(inputs(result).join("election.toml")).unwrap_or_default();
@@ -184,7 +185,7 @@ const CHANGES: [(&str, &str, Change); 6] = [
 fn tampering_with_released_result_is_detected() {
     for release in ["754e451", "f5c453a"] {
         for (changed, named, change) in CHANGES {
-            let folder = released();
+            let folder = released(release);
             let signed = folder.path().join(release).join("signed");
             let result = signed.join("result");
             change(&result, &signed.join("election"));
@@ -199,7 +200,7 @@ fn tampering_with_released_result_is_detected() {
 
 #[test]
 fn newer_version_is_distinguished_from_tampering() {
-    let folder = released();
+    let folder = released("f5c453a");
     let result = folder.path().join("f5c453a/lists-2004/result");
     let change = |from: &str, to: &str| {
         let old = fs::read(result.join("record.json")).unwrap();
@@ -224,7 +225,7 @@ fn newer_version_is_distinguished_from_tampering() {
 #[test]
 fn released_results_work_with_current_commands() {
     for release in ["754e451", "f5c453a"] {
-        let folder = released();
+        let folder = released("");
         let at = |path: &str| folder.path().join(release).join(path).into_os_string().into_string().unwrap();
         let (signed, election, now) = (at("signed/result"), at("signed/election"), at("now"));
         let record = fs::read(at("signed/result/record.json")).unwrap();
@@ -280,9 +281,9 @@ fn votes(printed: &Value) -> BTreeSet<BTreeSet<String>> {
 
 #[test]
 fn released_json_keys_are_still_present() {
-    // `bench` writes beside its inputs.
-    let copy = released();
     for (release, lines) in [("a50d1edf", 10), ("54a2a695", 11), ("b5242833", 9), ("4bcaa01f", 7), ("32fabe17", 4)] {
+        // `bench` writes beside its inputs.
+        let copy = released(&format!("{release}/json"));
         let folder = copy.path().join(release).join("json");
         let calls = fs::read_to_string(folder.join("calls.txt")).unwrap();
         assert_eq!(calls.lines().count(), lines);
@@ -326,7 +327,7 @@ fn first_version_mapping_names_are_preserved() {
 
 #[test]
 fn migrated_record_equals_a_new_count() {
-    let copy = released();
+    let copy = released("");
     for name in ["quorum/result", "lists/result", "named-law/result", "nation/result-3"] {
         let result = copy.path().join("32fabe17").join(name);
         let old = saylau_record::record::record_at(&result).unwrap();

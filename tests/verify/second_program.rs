@@ -41,7 +41,7 @@ fn symlinks_and_control_characters_are_handled_safely() {
 
 #[test]
 fn stored_majilis_lot_verifies() {
-    let folder = super::released::released();
+    let folder = super::released::released("32fabe17");
     let [result, election] = ["result", "election"].map(|name| folder.path().join("32fabe17/majilis-tie").join(name));
     let run = saylau(["verify".as_ref(), result.as_os_str(), "--inputs".as_ref(), election.as_os_str()]);
     assert!(run.code == Some(0) && run.stdout.contains("A lot settled the tie"), "{}{}", run.stdout, run.stderr);
@@ -52,7 +52,7 @@ fn stored_majilis_lot_verifies() {
 
 #[test]
 fn format_1_records_verify() {
-    let folder = super::released::released();
+    let folder = super::released::released("32fabe17");
     for name in ["quorum/result", "lists/result", "named-law/result", "nation/result-3"] {
         let Some(mut command) = script("verify.mjs") else { return };
         let output = command.arg(folder.path().join("32fabe17").join(name)).output().unwrap();

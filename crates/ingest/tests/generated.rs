@@ -53,7 +53,7 @@ fn tables(labels: &[&str], stations: &[(usize, &[u64])]) -> [(String, Vec<Vec<St
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: 32,
+        cases: if crate::is_exhaustive() { 32 } else { 8 },
         max_global_rejects: 8,
         rng_seed: RngSeed::Fixed(1999),
         failure_persistence: None,

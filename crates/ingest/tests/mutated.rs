@@ -401,9 +401,9 @@ fn assert_consistent(outcome: Result<Loaded, Error>, context: &str) {
     }
 }
 
-/// Returns the offsets below `len`: every seventh from `first`, or all if `SAYLAU_EXHAUSTIVE` is set.
+/// Returns the offsets below `len`: every seventh from `first`, or all in an exhaustive run.
 fn offsets(first: usize, len: usize) -> impl Iterator<Item = usize> {
-    let stride = if std::env::var_os("SAYLAU_EXHAUSTIVE").is_some() { 1 } else { 7 };
+    let stride = if crate::is_exhaustive() { 1 } else { 7 };
     (first % stride..len).step_by(stride)
 }
 
