@@ -172,7 +172,7 @@ fn constituencies_with_distinct_candidates_are_decided() {
 fn assumptions_are_reported() {
     let table = "Ward;Ann;Ben;Write-in\nNorth;1.100;20;3\nSouth;30;40;1\n";
     let run = tally(table, &["--date=2024-06-09", "--rule=majority"]);
-    assert_prints(&run, &["Ann 1,130 ", "“Ward” (station)", "more than half of the votes"]);
+    assert_prints(&run, &["Ann 1,130 ", "“Ward” (station)", "598 votes", "--threshold"]);
     assert!(!run.stderr.contains(" = "), "{}", run.stderr);
     assert_prints(&tally(table, &["--rule=first-past-the-post"]), &["plurality: the most votes win"]);
     let by_law = tally(table, &["--date=2022-11-20", "--kind=president"]);

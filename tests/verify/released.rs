@@ -225,7 +225,7 @@ fn newer_version_is_distinguished_from_tampering() {
 #[test]
 fn released_results_work_with_current_commands() {
     for release in ["754e451", "f5c453a"] {
-        let folder = released("");
+        let folder = released(release);
         let at = |path: &str| folder.path().join(release).join(path).into_os_string().into_string().unwrap();
         let (signed, election, now) = (at("signed/result"), at("signed/election"), at("now"));
         let record = fs::read(at("signed/result/record.json")).unwrap();
@@ -327,7 +327,7 @@ fn first_version_mapping_names_are_preserved() {
 
 #[test]
 fn migrated_record_equals_a_new_count() {
-    let copy = released("");
+    let copy = released("32fabe17");
     for name in ["quorum/result", "lists/result", "named-law/result", "nation/result-3"] {
         let result = copy.path().join("32fabe17").join(name);
         let old = saylau_record::record::record_at(&result).unwrap();
