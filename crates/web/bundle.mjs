@@ -7,6 +7,7 @@ import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";
 import { brotliCompressSync, constants, gzipSync } from "node:zlib";
 import { buildSync } from "esbuild";
+import { encode } from "./page/base91.js";
 import "./words.mjs";
 
 const { values: { quick }, positionals: [wasm, out] } = parseArgs({ options: { quick: { type: "boolean" } }, allowPositionals: true });
@@ -22,7 +23,7 @@ const bundle = entry => buildSync({
 }).outputFiles[0].text;
 
 /** An element from which `page/counter.js` reads a compressed file. @param {string} name @param {Buffer} compressed */
-const embed = (name, compressed) => `<script type="text/plain" id="${name}">${compressed.toString("base64")}</script>`;
+const embed = (name, compressed) => `<script type="text/plain" id="${name}">${encode(compressed)}</script>`;
 
 /** @param {string} name @param {string | Buffer} content */
 const embedGzip = (name, content) => embed(name, gzipSync(content, { level: 9 }));

@@ -11,6 +11,7 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { after, afterEach, beforeEach, test } from "node:test";
+import { decode, encode } from "../../crates/web/page/base91.js";
 import { ROOT, eventually, openPage } from "./web-page.mjs";
 
 const SAYLAU = resolve(process.env.SAYLAU ?? join(ROOT, "target/debug/saylau"));
@@ -152,6 +153,14 @@ function manyBallots(count) {
 
 test("the page has at most 5 MB", { skip: page.file.endsWith("-quick.html") && "a quick build is not optimised" }, () => {
   assert.ok(statSync(page.file).size <= 5_000_000);
+});
+
+test("embedded bytes of any length survive their encoding, which cannot end an element", () => {
+  for (const length of [...Array(27).keys(), 100_000]) {
+    const bytes = Uint8Array.from({ length }, (_, at) => at * at % 257);
+    assert.match(encode(bytes), /^\d+ [#-;=-~]*$/);
+    assert.deepEqual(decode(encode(bytes)), bytes);
+  }
 });
 
 test("the page's policy lets nothing out", async () => {

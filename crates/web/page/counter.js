@@ -1,14 +1,10 @@
 // The page's side of the worker: one request at a time, and a new worker after one was cancelled or has crashed.
 import loadBrotli, { decompress } from "brotli-dec-wasm/web";
+import { decode } from "./base91.js";
 import { byId } from "./dom.js";
 
 /** The compressed bytes of a file that the build has put into the page. @param {string} name */
-function compressed(name) {
-  const text = atob(byId(name).textContent ?? "");
-  const packed = new Uint8Array(text.length);
-  for (let at = 0; at < text.length; at += 1) packed[at] = text.charCodeAt(at);
-  return packed;
-}
+const compressed = name => decode(byId(name).textContent ?? "");
 
 /** The contents of an embedded gzip file. @param {string} name */
 export const embedded = name => new Response(new Blob([compressed(name)]).stream().pipeThrough(new DecompressionStream("gzip"))).arrayBuffer();
