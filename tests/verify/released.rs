@@ -174,9 +174,9 @@ const CHANGES: [(&str, &str, Change); 6] = [
     }),
     ("a record, by one that the same people signed", "signatures/aigul.sig", |result, _| {
         let old = fs::read(result.join("record.json")).unwrap();
-        let releases = result.ancestors().nth(3).unwrap();
-        let other = if result.starts_with(releases.join("754e451")) { "f5c453a" } else { "754e451" };
-        fs::copy(releases.join(other).join("signed/result/record.json"), result.join("record.json")).unwrap();
+        let other = if result.ends_with("754e451/signed/result") { "f5c453a" } else { "754e451" };
+        let record = fixtures().join("released").join(other).join("signed/result/record.json");
+        fs::copy(record, result.join("record.json")).unwrap();
         reseal(result, "record.json", &old);
     }),
 ];
@@ -201,14 +201,16 @@ fn tampering_with_released_result_is_detected() {
 #[test]
 fn newer_version_is_distinguished_from_tampering() {
     let folder = released("f5c453a");
-    let result = folder.path().join("f5c453a/lists-2004/result");
+    // A newer version writes every file that this one does, so start from a new result.
+    let result = folder.path().join("f5c453a/lists-2004/new");
+    run_ok([Path::new("certify"), &inputs(&result), Path::new("--out"), &result]);
     let change = |from: &str, to: &str| {
         let old = fs::read(result.join("record.json")).unwrap();
         edit(&result.join("record.json"), from, to);
         reseal(&result, "record.json", &old);
     };
     // A newer record can be fully checked if it has no unknown fields.
-    change("saylau 0.1.0", "saylau 99.0.0");
+    change(saylau_record::release::PROGRAM, "saylau 99.0.0");
     let run = verify(&result, &[]);
     assert!(run.code == Some(0) && run.stdout.contains("\nOtan wins 7"), "{}{}", run.stdout, run.stderr);
     change("\"provisional\":false", "\"provisional\":false,\"recounts\":[]");
