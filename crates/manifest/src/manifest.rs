@@ -75,13 +75,24 @@ impl ElectionFormat {
     ///
     /// Panics if a source is [`SourceFormat::KindMismatch`], which [`parse`](Self::parse) never returns.
     pub fn to_toml(&self) -> String {
-        let mut inline = String::new();
-        self.serialize(toml::ser::ValueSerializer::new(&mut inline)).expect("the model has only TOML values");
-        let Ok(Value::InlineTable(root)) = inline.parse() else { unreachable!("a struct is serialized as a table") };
+        let Ok(Value::InlineTable(root)) = inline_toml(self).parse() else { unreachable!("a struct is serialized as a table") };
         let mut root = root.into_table();
         lay_out(&mut root, "");
         DocumentMut::from(root).to_string()
     }
+}
+
+impl SourceFormat {
+    /// Returns the source as an inline table, which is the same for sources with the same settings.
+    pub fn to_inline_toml(&self) -> String {
+        inline_toml(self)
+    }
+}
+
+fn inline_toml(value: &impl Serialize) -> String {
+    let mut inline = String::new();
+    value.serialize(toml::ser::ValueSerializer::new(&mut inline)).expect("the model has only TOML values");
+    inline
 }
 
 /// Converts the sections in the table at `path` to tables with headers, and breaks long arrays into lines.

@@ -34,7 +34,7 @@ pub trait Stored: Serialize + DeserializeOwned {
     ///
     /// Returns an error if the JSON is not such a record.
     fn migrate(value: Value) -> serde_json::Result<Self> {
-        serde_json::from_value(value)
+        from_value(&value)
     }
 
     /// Called after parsing a file from another release, with the file's digest. Regenerates the data that only
@@ -76,6 +76,15 @@ impl Unread {
             Self::Later(program) => Error::Later { path, program },
         }
     }
+}
+
+/// Deserialises `value` by way of its text, so that each type is compiled for one deserialiser only.
+pub(crate) fn from_value<T: DeserializeOwned>(value: &Value) -> serde_json::Result<T> {
+    serde_json::from_slice(value.to_string().as_bytes()).map_err(|error| {
+        // The position is not one in the stored file.
+        let message = error.to_string();
+        serde_json::Error::custom(message.rsplit_once(" at line ").map_or(message.as_str(), |(reason, _)| reason))
+    })
 }
 
 /// The members that identify a record's format and the program that wrote it.
@@ -130,7 +139,7 @@ pub fn read<R: Stored>(bytes: &[u8]) -> Result<R, Unread> {
 pub fn election<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Election, D::Error> {
     let mut value = Value::deserialize(deserializer)?;
     migrate_election(&mut value);
-    Election::deserialize(value).map_err(D::Error::custom)
+    from_value(&value).map_err(D::Error::custom)
 }
 
 #[cfg(test)]

@@ -65,6 +65,8 @@ pub mod rules;
 #[doc(hidden)]
 pub mod secrecy;
 pub mod share;
+#[doc(hidden)]
+pub mod sort;
 pub mod text;
 mod verdict;
 mod votes;

@@ -35,9 +35,8 @@ pub(crate) fn all(contests: &[Contest], request: &Request) -> Vec<SourceFormat> 
         };
         let (mut groups, mut known) = (Vec::<(&Part, Vec<String>)>::new(), BTreeMap::new());
         for part in &contest.parts {
-            let settings =
-                toml::Value::try_from(source(part, vec![String::new()])).map(|settings| settings.to_string());
-            let index = *known.entry(settings.unwrap_or_default()).or_insert(groups.len());
+            let settings = source(part, vec![String::new()]).to_inline_toml();
+            let index = *known.entry(settings).or_insert(groups.len());
             groups.extend((index == groups.len()).then(|| (part, Vec::new())));
             groups[index].1.push(part.table.stored_name.clone());
         }

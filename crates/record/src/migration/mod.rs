@@ -17,6 +17,7 @@ use saylau_tally::law::{self, ContestResult, decide_election};
 use saylau_tally::share::Threshold;
 use saylau_tally::text::Id;
 
+use crate::reading::from_value;
 use crate::corrections::Corrections;
 use crate::record::{Edition, FORMAT, Record};
 use crate::release::is_later;
@@ -44,7 +45,7 @@ pub(crate) fn migrate_election(election: &mut Value) {
 pub(crate) fn migrate_record(mut json: Value) -> serde_json::Result<Record> {
     let parameters = json.pointer("/edition/parameters").map(Vec::<StoredParameter>::deserialize).transpose()?;
     migrate_members(&mut json);
-    let mut record: Record = serde_json::from_value(json)?;
+    let mut record: Record = from_value(&json)?;
     if record.format == FORMAT_1 {
         FORMAT.clone_into(&mut record.format);
         migrate_settings(&mut record.election, &parameters.unwrap_or_default())?;
@@ -58,7 +59,7 @@ fn migrate_settings(election: &mut Election, parameters: &[StoredParameter]) -> 
     let stored = |key| parameters.iter().find(|entry| entry.key == key).map(|entry| entry.value.as_str());
     let malformed = || serde::de::Error::custom("invalid value of `own-quorum`");
     let quorum = stored("own-quorum").map(|text| Threshold::parse_parameter(text).ok_or_else(malformed)).transpose()?;
-    let mut lists: BTreeMap<Id, ListSettings> = serde_json::from_str(stored("own-lists").unwrap_or("{}"))?;
+    let mut lists: BTreeMap<Id, ListSettings> = serde_json::from_slice(stored("own-lists").unwrap_or("{}").as_bytes())?;
     for contest in &mut election.contests {
         contest.quorum = quorum.filter(|_| matches!(contest.kind, ContestKind::Custom(_)));
         contest.lists = lists.remove(&contest.id).unwrap_or_default();

@@ -175,12 +175,12 @@ fn earlier(note: &Finding, findings: &FindingsRecord) -> Option<Earlier> {
 }
 
 fn outcome(note: &Finding) -> Option<ChangedOutcome> {
-    let outcome = serde_json::from_str(note.text("outcome")?).ok()?;
+    let outcome = serde_json::from_slice(note.text("outcome")?.as_bytes()).ok()?;
     Some(ChangedOutcome { contest: note.contest.clone()?, constituency: id(note, "paper")?, outcome })
 }
 
 fn figures(note: &Finding, key: &str) -> Option<Figures> {
-    serde_json::from_str(note.text(key)?).ok()
+    serde_json::from_slice(note.text(key)?.as_bytes()).ok()
 }
 
 fn totals(note: &Finding) -> Option<Totals> {
