@@ -4,8 +4,8 @@ use std::fs;
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
-use saylau_i18n::Phrases;
 use saylau_i18n::message::msg;
+use saylau_i18n::{Phrases, key};
 use saylau_job::paths::missing_output_error;
 use saylau_record::audit::frame::{Frame, Refusal, Scope};
 use saylau_record::audit::plan::Plan;
@@ -176,7 +176,7 @@ fn plan(args: &AuditArgs) -> Result<Exit, Failure> {
     print(&render_audit_plan(&audited.record, &frame, &plan, args.limit(), lang)?)?;
     if plan.draws.is_some() {
         let command = format!("saylau audit draw {}{} --seed …", shell_word(&args.result), args.to_flags());
-        write!(stdout(), "{}\n  {command}\n", Phrases::of(lang).plain("audit-next"))?;
+        write!(stdout(), "{}\n  {command}\n", Phrases::of(lang).plain(key!("audit-next")))?;
     }
     Ok(Exit::Success)
 }
@@ -227,7 +227,7 @@ fn assess(args: &AuditArgs, counts: &Path, draw_args: &DrawArgs) -> Result<Exit,
         resolve_terms(args, draw_args, &record)?
     } else {
         if args.risk.is_none() {
-            writeln!(stderr(), "{}", Phrases::of(args.lang.into()).plain("audit-no-draw"))?;
+            writeln!(stderr(), "{}", Phrases::of(args.lang.into()).plain(key!("audit-no-draw")))?;
         }
         args.terms(draw_args)
     };

@@ -4,8 +4,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
-use saylau_i18n::Phrases;
 use saylau_i18n::message::msg;
+use saylau_i18n::{Phrases, key};
 use saylau_record::staging::Staging;
 use saylau_report::shell_word;
 use serde_json::json;
@@ -113,6 +113,6 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
 
 fn render_message(arguments: &Arguments, folder: &Path) -> String {
     let phrases = Phrases::of(arguments.lang.into());
-    let written = phrases.say("init-written", &[("file", &folder.display().to_string())]);
-    format!("{written}\n{}\n", phrases.say("init-then", &[("command", &arguments.what.next_command(folder))]))
+    let written = phrases.say(key!("init-written"), &[("file", &folder.display().to_string())]);
+    format!("{written}\n{}\n", phrases.say(key!("init-then"), &[("command", &arguments.what.next_command(folder))]))
 }

@@ -3,8 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
-use saylau_i18n::Phrases;
 use saylau_i18n::message::msg;
+use saylau_i18n::{Phrases, key};
 use saylau_ingest::Digests;
 use saylau_job::paths::{already_exists_error, strip_extensions};
 use saylau_job::{Election, ElectionSetup, NewContest, NewOption, Plan, Purpose, Reading, election_folder, validate};
@@ -164,7 +164,7 @@ fn init_without_files(arguments: &Arguments, out: &Path, date: Date, election: &
         .map(|(name, _)| name.as_str())
         .filter(|name| name.starts_with("protocols") || *name == "stations.csv");
     let tables = tables.collect::<Vec<_>>().join(", ");
-    let fill_in = Phrases::of(arguments.lang.into()).say("init-fill-in", &[("files", &tables)]);
+    let fill_in = Phrases::of(arguments.lang.into()).say(key!("init-fill-in"), &[("files", &tables)]);
     let texts: Vec<_> = files.iter().map(|(name, text)| (&**name, &**text)).collect();
     let written = election_folder::write_texts(out, &texts)?;
     NewElection { plan: None, reading: Reading::default(), messages: vec![fill_in], written }.report(arguments, out)
@@ -173,15 +173,15 @@ fn init_without_files(arguments: &Arguments, out: &Path, date: Date, election: &
 fn render_message(language: Language, plan: Option<&Plan>, messages: &[String], out: &Path) -> String {
     let phrases = Phrases::of(language);
     let toml = out.join("election.toml").display().to_string();
-    let mut lines = vec![phrases.say("init-written", &[("file", &toml)])];
+    let mut lines = vec![phrases.say(key!("init-written"), &[("file", &toml)])];
     let open = plan.map_or(&[][..], |plan| &plan.open);
     if !open.is_empty() {
-        lines.push(phrases.plain("init-open"));
+        lines.push(phrases.plain(key!("init-open")));
     }
     lines.extend(open.iter().map(|open| format!("  - {}", phrases.plain(&format!("init-open-{}", open.name())))));
     lines.extend(plan.into_iter().flat_map(|plan| assumptions_to_check(plan, language)));
     lines.extend(messages.iter().map(|message| visible(message).into_owned()));
-    lines.push(phrases.say("init-then", &[("command", &certify_command(out))]));
+    lines.push(phrases.say(key!("init-then"), &[("command", &certify_command(out))]));
     lines.push(String::new());
     lines.join("\n")
 }

@@ -19,6 +19,7 @@ use saylau_sources::excerpt::render_finding;
 use saylau_sources::input::InputPath;
 use saylau_tally::finding::{Finding, Place, SetAside};
 use saylau_tally::outcome::Value as SheetCell;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Language, visible};
 use serde_json::{Value, json};
 
@@ -249,8 +250,9 @@ impl<'a> Excerpts<'a> {
     fn new(files: FileLines<'a>, certification: &Certification<'a>) -> Self {
         let rows = index_rows(certification.set_aside);
         let mut findings: Vec<&Finding> = certification.findings.iter().collect();
-        findings
-            .sort_by(|a, b| (Reverse(a.severity), &a.code, &a.place).cmp(&(Reverse(b.severity), &b.code, &b.place)));
+        findings.compact_sort_by(|a, b| {
+            (Reverse(a.severity), &a.code, &a.place).cmp(&(Reverse(b.severity), &b.code, &b.place))
+        });
         let places = findings.into_iter().filter_map(|finding| finding.place.as_ref());
         let is_cached = |place: &&Place| {
             row_at(&rows, place).is_some() || files.cached.contains_key(&(place.file.clone(), place.line))

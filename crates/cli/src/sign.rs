@@ -3,8 +3,8 @@
 use std::io::{self, IsTerminal as _, Write};
 use std::path::PathBuf;
 
-use saylau_i18n::Phrases;
 use saylau_i18n::message::msg;
+use saylau_i18n::{Phrases, key};
 use saylau_report::{SignWith, ToSign, render_signed, render_to_sign};
 use saylau_tally::commission::Member;
 use saylau_tally::text::Id;
@@ -81,7 +81,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     match &arguments.digest {
         Some(digest) => to_sign.is_what_was_looked_at(digest)?,
         None if io::stdin().is_terminal() && out.is_terminal() => {
-            write!(out, "{summary}{} ", Phrases::of(lang).plain("signatures-ask"))?;
+            write!(out, "{summary}{} ", Phrases::of(lang).plain(key!("signatures-ask")))?;
             out.flush()?;
             summary.clear();
             let mut answer = String::new();

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use clap::ValueEnum;
 use rayon::prelude::*;
 use saylau_i18n::message::msg;
-use saylau_i18n::{Values, Words, numbers};
+use saylau_i18n::{Values, Words, key, numbers, tr};
 use saylau_ingest::Digests;
 use saylau_ingest::Loaded;
 use saylau_record::cell::defuse;
@@ -17,6 +17,7 @@ use saylau_tally::Rule;
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{BallotOption, Constituency, Contest};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language, is_control, visible};
 use serde::{Serialize, Serializer};
 use serde_json::json;
@@ -200,7 +201,7 @@ pub(crate) fn print_input_report(plan: &Plan, loaded: &Loaded, decided: bool, wo
         let sheet = source.read_as.as_ref().and_then(|read_as| read_as.part.as_ref()).filter(|_| is_repeated);
         let path = sheet.map_or_else(|| source.path.clone(), |sheet| format!("{}, {sheet}", source.path));
         let values = Values::default().text("file", sanitise(&path)).number("rows", source.rows_counted, words);
-        writeln!(err, "{}", words.say("tally-read", &values.number("aside", source.rows_set_aside, words)))?;
+        writeln!(err, "{}", words.say(key!("tally-read"), &values.number("aside", source.rows_set_aside, words)))?;
     }
     let description = if decided { plan.reading.summary() } else { plan.reading.lines() };
     description
@@ -209,7 +210,7 @@ pub(crate) fn print_input_report(plan: &Plan, loaded: &Loaded, decided: bool, wo
         .try_for_each(|line| writeln!(err, "{}", visible(line.get(words.language()))))?;
     let assumed = plan.assumptions(words.language());
     if !assumed.is_empty() && !decided && !quiet() {
-        writeln!(err, "{}", words.plain("init-check"))?;
+        writeln!(err, "{}", tr!(words, "init-check"))?;
         assumed.iter().take(MAX_LISTED).try_for_each(|line| writeln!(err, "  {line}"))?;
     }
     let messages = finding_messages(findings, &[], Some(election), words.language());
@@ -225,18 +226,18 @@ pub(crate) fn print_input_report(plan: &Plan, loaded: &Loaded, decided: bool, wo
     for FindingMessage { finding, message, .. } in warnings.iter().take(MAX_LISTED) {
         let place = finding.place.as_ref();
         let message = match place.filter(|place| uncounted.contains(place)) {
-            Some(_) => words.say("tally-aside", &Values::default().text("message", message.as_str())),
+            Some(_) => tr!(words, "tally-aside", message = message.as_str()),
             None => message.clone(),
         };
         let place = place.map(|place| format!("{}:{}: ", place.file, place.line));
         let is_error = finding.severity == Severity::Blocking && is_stopped;
-        let severity = words.plain(if is_error { "severity-error" } else { "severity-warning" });
+        let severity = words.plain(if is_error { key!("severity-error") } else { key!("severity-warning") });
         let code = finding.check().unwrap_or(&finding.code);
         writeln!(err, "{severity}[{code}]: {}{}", sanitise(&place.unwrap_or_default()), sanitise(&message))?;
     }
     if let Some(more) = warnings.len().checked_sub(MAX_LISTED).filter(|more| *more > 0) {
         let more = more as u64;
-        writeln!(err, "{}", words.say("tally-more", &Values::default().number("more", more, words)))?;
+        writeln!(err, "{}", tr!(words, "tally-more", more))?;
     }
     if decided && !quiet() {
         writeln!(err)?;
@@ -286,7 +287,7 @@ fn write_table(mut out: impl Write, loaded: &Loaded, words: &Words) -> Result<()
         }
         let all = count.votes_cast()?;
         let mut options: Vec<_> = constituency.options.iter().zip(&count.votes).collect();
-        options.sort_by_key(|(_, votes)| std::cmp::Reverse(**votes));
+        options.compact_sort_by_key(|(_, votes)| std::cmp::Reverse(**votes));
         // Print numbers first, so that they line up however long the names are.
         for (option, votes) in &options {
             let share = if all > 0 { numbers::percent(**votes, all, language) } else { String::new() };
@@ -297,15 +298,15 @@ fn write_table(mut out: impl Write, loaded: &Loaded, words: &Words) -> Result<()
         for (account, figure) in accounts(count) {
             let figure = abstentions.figure(account, figure, count);
             let account = match account {
-                Account::Blank if abstentions == Abstentions::Blank => words.plain("account-abstained"),
+                Account::Blank if abstentions == Abstentions::Blank => tr!(words, "account-abstained"),
                 // These are labelled as parts of the invalid ballots only if invalid ballots are reported.
-                Account::Blank if count.account(Account::Invalid).is_none() => words.plain("tally-blank"),
-                Account::Overvoted if count.account(Account::Invalid).is_none() => words.plain("tally-overvoted"),
+                Account::Blank if count.account(Account::Invalid).is_none() => tr!(words, "tally-blank"),
+                Account::Overvoted if count.account(Account::Invalid).is_none() => tr!(words, "tally-overvoted"),
                 _ => words.plain(&abstentions.account_key(account)),
             };
             writeln!(out, "{:>15} {:9}  ({account})", numbers::whole(figure, language), "")?;
         }
-        let base = (all > 0).then(|| words.say("base-of-votes", &Values::default().number("base", all, words)));
+        let base = (all > 0).then(|| tr!(words, "base-of-votes", base = all));
         if let Some(note) =
             describe_lead(&options, words).into_iter().chain(base).reduce(|ahead, base| format!("{ahead} {base}"))
         {
@@ -320,16 +321,18 @@ fn write_table(mut out: impl Write, loaded: &Loaded, words: &Words) -> Result<()
         let stations = expected.and_then(|expected| expected.reported).unwrap_or(count.stations);
         let counted = Values::default().number("counted", stations, words);
         match all.filter(|all| *all > stations) {
-            Some(all) => writeln!(out, "{}", words.say("state-counting", &counted.number("stations", all, words)))?,
+            Some(all) => {
+                writeln!(out, "{}", words.say(key!("state-counting"), &counted.number("stations", all, words)))?;
+            }
             // A single row may be the total of all stations, so do not report it as one station.
             None if stations < 2 => {}
             None => {
-                writeln!(out, "{}", words.say("tally-stations", &counted.number("stations", stations, words)))?;
+                writeln!(out, "{}", words.say(key!("tally-stations"), &counted.number("stations", stations, words)))?;
             }
         }
     }
     if let Some(stations) = complete_stations.filter(|_| sums.len() > 1) {
-        writeln!(out, "\n{}", words.say("expected-all-in", &Values::default().number("stations", stations, words)))?;
+        writeln!(out, "\n{}", tr!(words, "expected-all-in", stations))?;
     }
     Ok(())
 }
@@ -341,10 +344,10 @@ fn describe_lead(options: &[(&BallotOption, &u64)], words: &Words) -> Option<Str
     let values = Values::default().text("first", name(first)).text("second", name(second));
     let text = match **first_votes - **second_votes {
         0 if **first_votes == 0 => return None,
-        0 => words.say("tally-equal", &values),
-        margin => words.say("close-ahead", &values.number("votes", margin, words)),
+        0 => words.say(key!("tally-equal"), &values),
+        margin => words.say(key!("close-ahead"), &values.number("votes", margin, words)),
     };
-    Some(words.say("sentence", &Values::default().text("text", text)))
+    Some(tr!(words, "sentence", text))
 }
 
 /// Returns the non-zero accounts that every station reports.

@@ -52,7 +52,7 @@ fn slips_survive_a_reload_and_are_shown_only_to_their_issuer() {
     let codes = chair.issue_codes("");
     assert_eq!(codes.len(), 3);
     for code in &codes {
-        assert!(desk.browser(code).get("/slips").codes().is_empty());
+        assert_eq!(desk.browser(code).get("/slips").codes().len(), 0);
     }
     for path in ["/slips", "/slips?lang=kk", "/slips?lang=en"] {
         assert_eq!(chair.get(path).codes(), codes, "{path}");

@@ -4,19 +4,19 @@ use saylau_tally::law::{Act, Citation};
 use saylau_tally::outcome::Step;
 use saylau_tally::text::Language;
 
-use crate::Words;
 use crate::wording::sentence;
+use crate::{Words, tr};
 
 /// Formats a citation.
 pub fn format(citation: &Citation, words: &Words) -> String {
     let act = match citation.act {
-        Act::Constitution => words.plain("act-constitution"),
-        Act::Constitution2026 => words.plain("act-constitution-2026"),
-        Act::Elections => words.plain("act-elections"),
-        Act::Referendum => words.plain("act-referendum"),
-        Act::Parliament => words.plain("act-parliament"),
-        Act::ConstitutionalCouncil => words.plain("act-constitutional-council"),
-        Act::Custom => return words.plain("act-custom"),
+        Act::Constitution => tr!(words, "act-constitution"),
+        Act::Constitution2026 => tr!(words, "act-constitution-2026"),
+        Act::Elections => tr!(words, "act-elections"),
+        Act::Referendum => tr!(words, "act-referendum"),
+        Act::Parliament => tr!(words, "act-parliament"),
+        Act::ConstitutionalCouncil => tr!(words, "act-constitutional-council"),
+        Act::Custom => return tr!(words, "act-custom"),
     };
     let text = &citation.article;
     let language = words.language();

@@ -3,7 +3,7 @@
 use saylau_tally::law::{ConstituencyRule, Edition, Error, Known};
 use saylau_tally::text::{Id, Language};
 
-use crate::{Values, Words, citation};
+use crate::{Values, Words, citation, key, tr};
 
 /// Formats an error as one line, without a newline. An error in the definition is prefixed with its path, `place`.
 pub fn render_law_error(error: &Error, place: &str, language: Language) -> String {
@@ -18,12 +18,12 @@ fn message(error: &Error, words: &Words) -> String {
         |contest: &Id, constituency: &Id| contest_values(contest).text("constituency", constituency.as_str());
     // A nationwide runoff needs no place name.
     let runoff = |contest: &Id, constituency: &Id| {
-        let place =
-            (*constituency != Id::nation()).then(|| words.say("law-error-place", &place_values(contest, constituency)));
+        let place = (*constituency != Id::nation())
+            .then(|| words.say(key!("law-error-place"), &place_values(contest, constituency)));
         Values::default().text("place", place.map_or_default(|place| format!(" ({place})")))
     };
     let list = |ids: &[Id]| match ids {
-        [] => words.plain("law-error-nobody"),
+        [] => tr!(words, "law-error-nobody"),
         ids => ids.iter().map(|id| format!("`{id}`")).collect::<Vec<_>>().join(", "),
     };
     let (key, values) = match error {

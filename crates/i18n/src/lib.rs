@@ -25,6 +25,7 @@ pub mod shell;
 mod tally_errors;
 pub mod wording;
 
+use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use fluent_bundle::FluentArgs;
@@ -124,6 +125,12 @@ impl Variable for str {
 impl Variable for String {
     fn add_to(&self, values: Values, name: &str, _: &Words) -> Values {
         values.text(name, self)
+    }
+}
+
+impl Variable for Cow<'_, str> {
+    fn add_to(&self, values: Values, name: &str, _: &Words) -> Values {
+        values.text(name, self.as_ref())
     }
 }
 
@@ -336,26 +343,6 @@ mod tests {
             let keys = keys.filter_map(|line| line.split(' ').next());
             assert_eq!(keys.filter(|key| !literals.contains(key)).collect::<Vec<_>>(), [""; 0]);
         }
-    }
-
-    #[test]
-    fn every_word_that_the_program_asks_for_is_there() {
-        // The keys stand as literals in the sources and templates; those built from parts are held to their lists above.
-        let mut sources = Vec::new();
-        for folder in ["cli/src", "parliament/src/answers", "report/src", "report/templates"] {
-            read_below(&Path::new(env!("CARGO_MANIFEST_DIR")).join("..").join(folder), &mut sources);
-        }
-        let words = Words::of(Language::English);
-        let mut asked = 0;
-        for source in sources {
-            for call in ["words.plain(\"", "words.say(\"", "plain(\""] {
-                for key in source.split(call).skip(1).filter_map(|rest| rest.split('"').next()) {
-                    assert!(words.has(key), "{key}");
-                    asked += 1;
-                }
-            }
-        }
-        assert!(asked > 100, "the sources are read");
     }
 
     #[test]

@@ -19,9 +19,8 @@ pub struct Message(Repr);
 enum Repr {
     /// A message of the catalogue without variables.
     Fixed(Key),
-    /// A text that is the same in every language.
-    Same(Box<str>),
-    Formatted(Box<[String; 3]>),
+    /// A text for each language, or one text for all.
+    Formatted(Box<[String]>),
 }
 
 impl Message {
@@ -45,13 +44,13 @@ impl Message {
                     arguments.set(format!("{name}-plural"), plural(number, language));
                 }
             }
-            key.format(language, None, &arguments).map(|(Ok(text) | Err(text))| text).unwrap_or_default()
+            key.format(language, None, &arguments).map_or_default(|(Ok(text) | Err(text))| text)
         })
     }
 
     /// Creates a message that is the same in every language, such as a name, a number or the output of another program.
     pub fn same(text: impl Into<String>) -> Self {
-        Self(Repr::Same(text.into().into()))
+        Self(Repr::Formatted(Box::new([text.into()])))
     }
 
     /// Creates a message by calling `text` for each language.
@@ -63,8 +62,7 @@ impl Message {
     pub fn get(&self, language: Language) -> &str {
         match &self.0 {
             Repr::Fixed(key) => key.text(language),
-            Repr::Same(text) => text,
-            Repr::Formatted(texts) => &texts[language as usize],
+            Repr::Formatted(texts) => texts.get(language as usize).unwrap_or(&texts[0]),
         }
     }
 

@@ -7,10 +7,11 @@ use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome, Quest
 use saylau_tally::rules::ranked::{Reading, SkippedRanks, Slip, StvMethod, Ties};
 use saylau_tally::rules::{Base, CustomRule, Method};
 use saylau_tally::share::Threshold;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language};
 
-use crate::numbers;
 use crate::{Values, Words, listed};
+use crate::{key, numbers, tr};
 
 /// Looks up the display names on one ballot paper.
 #[derive(Clone, Copy)]
@@ -113,10 +114,10 @@ pub fn outcome(determination: &Determination, names: &Names, words: &Words) -> S
     }
     let key = match &determination.outcome {
         Outcome::Elected { elected } if is_won_by_lot(determination) && !names.are_answers() => {
-            return words.say("outcome-elected-by-lot", &names.option_values(elected));
+            return words.say(key!("outcome-elected-by-lot"), &names.option_values(elected));
         }
-        Outcome::NotValid => "outcome-not-valid-for",
-        Outcome::NotAdopted => "outcome-not-adopted-for",
+        Outcome::NotValid => key!("outcome-not-valid-for"),
+        Outcome::NotAdopted => key!("outcome-not-adopted-for"),
         _ => return plain_outcome(&determination.outcome, names, words),
     };
     let missed =
@@ -132,9 +133,9 @@ pub fn tie(determination: &Determination, names: &Names, words: &Words) -> Optio
     let Outcome::Unresolved { question } = &determination.outcome else { return None };
     let has = |key: &str| determination.steps.iter().any(|step| step.key == key);
     let key = match question.kind {
-        QuestionKind::Winner if has("most-votes-elected") || question.choose > 1 => "outcome-tied-for-seats",
-        QuestionKind::Winner => "outcome-tied",
-        QuestionKind::RunoffPair => "outcome-tied-for-runoff",
+        QuestionKind::Winner if has("most-votes-elected") || question.choose > 1 => key!("outcome-tied-for-seats"),
+        QuestionKind::Winner => key!("outcome-tied"),
+        QuestionKind::RunoffPair => key!("outcome-tied-for-runoff"),
         _ => return None,
     };
     let tied = determination.steps.iter().rev().find(|step| TIES.contains(&step.key.as_str()))?;
@@ -183,12 +184,12 @@ pub fn moment(day: Date, time: Option<Time>, language: Language) -> String {
 /// `None` for other steps.
 pub fn quorum_figures(step: &Step, names: &Names, words: &Words) -> Option<String> {
     let key = match step.key.as_str() {
-        "regions-missed" | "regions-announced-missed" => "reason-regions",
-        "question-not-adopted" => "reason-votes",
-        "quorum-reached" | "quorum-missed" if names.by_electors => "reason-electors",
-        "quorum-reached" | "quorum-missed" => "reason-took-part",
-        "sitting-quorum-reached" | "sitting-quorum-missed" => "reason-of-present",
-        "attendance-reached" | "attendance-missed" => "reason-present",
+        "regions-missed" | "regions-announced-missed" => key!("reason-regions"),
+        "question-not-adopted" => key!("reason-votes"),
+        "quorum-reached" | "quorum-missed" if names.by_electors => key!("reason-electors"),
+        "quorum-reached" | "quorum-missed" => key!("reason-took-part"),
+        "sitting-quorum-reached" | "sitting-quorum-missed" => key!("reason-of-present"),
+        "attendance-reached" | "attendance-missed" => key!("reason-present"),
         _ => return None,
     };
     let Comparison { part, whole, bar, .. } = step.comparison?;
@@ -201,26 +202,25 @@ pub fn plain_outcome(outcome: &Outcome, names: &Names, words: &Words) -> String 
     let plain = |key: &str| words.plain(key);
     match outcome {
         Outcome::Elected { elected } if names.are_answers() => {
-            words.say("outcome-answer", &names.option_values(elected))
+            words.say(key!("outcome-answer"), &names.option_values(elected))
         }
-        Outcome::Elected { elected } => words.say("outcome-elected", &names.option_values(elected)),
-        Outcome::Runoff { between } => words.say("outcome-runoff", &names.option_values(between)),
-        Outcome::RepeatElection => plain("outcome-repeat-election"),
-        Outcome::Leads { leading } if leading.is_empty() => plain("outcome-not-elected"),
-        Outcome::Leads { leading } => words.say("outcome-leads", &names.option_values(leading)),
-        Outcome::Figures => plain("outcome-figures"),
-        Outcome::NotElected => plain("outcome-not-elected"),
+        Outcome::Elected { elected } => words.say(key!("outcome-elected"), &names.option_values(elected)),
+        Outcome::Runoff { between } => words.say(key!("outcome-runoff"), &names.option_values(between)),
+        Outcome::RepeatElection => plain(key!("outcome-repeat-election")),
+        Outcome::Leads { leading } if leading.is_empty() => plain(key!("outcome-not-elected")),
+        Outcome::Leads { leading } => words.say(key!("outcome-leads"), &names.option_values(leading)),
+        Outcome::Figures => plain(key!("outcome-figures")),
+        Outcome::NotElected => plain(key!("outcome-not-elected")),
         Outcome::Seats { seats, vacant } => {
             let values = Values::default().text("list", self::seats(seats, names)).number("vacant", *vacant, words);
-            words.say(if *vacant == 0 { "outcome-seats" } else { "outcome-seats-vacant" }, &values)
+            words.say(if *vacant == 0 { key!("outcome-seats") } else { key!("outcome-seats-vacant") }, &values)
         }
-        Outcome::NotDistributed => plain("outcome-not-distributed"),
-        Outcome::NotValid => plain("outcome-not-valid"),
-        Outcome::Adopted => plain("outcome-adopted"),
-        Outcome::NotAdopted => plain("outcome-not-adopted"),
+        Outcome::NotDistributed => plain(key!("outcome-not-distributed")),
+        Outcome::NotValid => plain(key!("outcome-not-valid")),
+        Outcome::Adopted => plain(key!("outcome-adopted")),
+        Outcome::NotAdopted => plain(key!("outcome-not-adopted")),
         Outcome::Unresolved { question } => {
-            let values = Values::default().text("question", self::question(question, names, words));
-            words.say("outcome-unresolved", &values)
+            tr!(words, "outcome-unresolved", question = self::question(question, names, words))
         }
     }
 }
@@ -228,7 +228,7 @@ pub fn plain_outcome(outcome: &Outcome, names: &Names, words: &Words) -> String 
 /// Formats the lists that won seats, largest first, each with its number of seats.
 pub fn seats(seats: &[ListSeats], names: &Names) -> String {
     let mut won: Vec<&ListSeats> = seats.iter().filter(|list| list.seats > 0).collect();
-    won.sort_by_key(|list| std::cmp::Reverse(list.taken()));
+    won.compact_sort_by_key(|list| std::cmp::Reverse(list.taken()));
     let won = won.into_iter().map(|list| format!("{}\u{a0}({})", names.option(&list.option), list.taken()));
     Values::default().names("list", won, names.words).take("list")
 }
@@ -236,14 +236,14 @@ pub fn seats(seats: &[ListSeats], names: &Names) -> String {
 /// Formats an open question.
 pub fn question(question: &Question, names: &Names, words: &Words) -> String {
     let key = match question.kind {
-        QuestionKind::RunoffPair => "question-runoff-pair",
-        QuestionKind::Winner => "question-winner",
-        QuestionKind::Seat => "question-seat",
-        QuestionKind::Admission => "question-admission",
-        QuestionKind::Reading => "question-reading",
-        QuestionKind::MissingFigure => "question-missing-figure",
-        QuestionKind::Elimination => "question-elimination",
-        QuestionKind::Surplus => "question-surplus",
+        QuestionKind::RunoffPair => key!("question-runoff-pair"),
+        QuestionKind::Winner => key!("question-winner"),
+        QuestionKind::Seat => key!("question-seat"),
+        QuestionKind::Admission => key!("question-admission"),
+        QuestionKind::Reading => key!("question-reading"),
+        QuestionKind::MissingFigure => key!("question-missing-figure"),
+        QuestionKind::Elimination => key!("question-elimination"),
+        QuestionKind::Surplus => key!("question-surplus"),
     };
     let among = names.choices(&question.among);
     words.say(key, &Values::default().text("among", among).number("choose", question.choose, words))
@@ -278,7 +278,7 @@ pub fn step(step: &Step, names: &Names, words: &Words) -> String {
     let missing = unregistered(step, names);
     if !missing.is_empty() {
         let values = values(step, names, words).text("missing", names.options(&missing));
-        return words.say("registration-missing", &values);
+        return words.say(key!("registration-missing"), &values);
     }
     words.say(&format!("step-{}", step.key), &values(step, names, words))
 }
@@ -318,44 +318,48 @@ pub fn capitalize(text: &str) -> String {
 /// Describes a custom rule in one sentence, without a full stop.
 pub fn rule(rule: &CustomRule, words: &Words) -> String {
     let threshold_values = |bar: Threshold, base: Base| {
-        let base = words.plain(if base == Base::Valid { "rule-base-valid" } else { "rule-base-ballots" });
+        let base = words.plain(if base == Base::Valid { key!("rule-base-valid") } else { key!("rule-base-ballots") });
         Values::default().text("bar", threshold(bar, words)).text("base", base)
     };
     match rule {
-        CustomRule::Count => words.plain("rule-count"),
+        CustomRule::Count => tr!(words, "rule-count"),
         CustomRule::Plurality { seats } => {
-            words.say("rule-plurality", &Values::default().number("seats", *seats, words))
+            tr!(words, "rule-plurality", seats)
         }
-        CustomRule::Majority { bar, base, runoff } => {
-            words.say(if *runoff { "rule-majority-runoff" } else { "rule-majority" }, &threshold_values(*bar, *base))
-        }
+        CustomRule::Majority { bar, base, runoff } => words.say(
+            if *runoff { key!("rule-majority-runoff") } else { key!("rule-majority") },
+            &threshold_values(*bar, *base),
+        ),
         CustomRule::PartyList { seats, bar, base, method } => {
             let method = match method {
-                Method::LargestRemainders => "rule-by-largest-remainders",
-                Method::DHondt => "rule-by-d-hondt",
-                Method::SainteLague => "rule-by-sainte-lague",
+                Method::LargestRemainders => key!("rule-by-largest-remainders"),
+                Method::DHondt => key!("rule-by-d-hondt"),
+                Method::SainteLague => key!("rule-by-sainte-lague"),
             };
             let values = bar.map_or_else(Values::default, |bar| threshold_values(bar, *base));
-            let key = if bar.is_some() { "rule-party-list-bar" } else { "rule-party-list" };
+            let key = if bar.is_some() { key!("rule-party-list-bar") } else { key!("rule-party-list") };
             words.say(key, &values.number("seats", *seats, words).text("method", words.plain(method)))
         }
         CustomRule::Question { quorum, bar, base } => match quorum {
-            Some(quorum) => words
-                .say("rule-question-quorum", &threshold_values(*bar, *base).text("quorum", threshold(*quorum, words))),
-            None => words.say("rule-question", &threshold_values(*bar, *base)),
+            Some(quorum) => words.say(
+                key!("rule-question-quorum"),
+                &threshold_values(*bar, *base).text("quorum", threshold(*quorum, words)),
+            ),
+            None => words.say(key!("rule-question"), &threshold_values(*bar, *base)),
         },
         CustomRule::InstantRunoff { batch, until_two, ties, reading } => {
-            let options = [(*batch, "rule-ranked-batch"), (*until_two, "rule-ranked-until-two")];
+            let options = [(*batch, key!("rule-ranked-batch")), (*until_two, key!("rule-ranked-until-two"))];
             let options = options.into_iter().filter(|(is, _)| *is).map(|(_, key)| format!("; {}", words.plain(key)));
             format!(
                 "{}{}; {}",
-                words.plain("rule-instant-runoff"),
+                tr!(words, "rule-instant-runoff"),
                 options.collect::<String>(),
                 ranked(*ties, *reading, words)
             )
         }
         CustomRule::Stv { method, seats, ties, reading } => {
-            let key = if *method == StvMethod::Scotland { "rule-stv-scotland" } else { "rule-stv-portland" };
+            let key =
+                if *method == StvMethod::Scotland { key!("rule-stv-scotland") } else { key!("rule-stv-portland") };
             format!(
                 "{}; {}",
                 words.say(key, &Values::default().number("seats", *seats, words)),
@@ -368,34 +372,34 @@ pub fn rule(rule: &CustomRule, words: &Words) -> String {
 /// Describes how a ranked rule handles ties and voter errors. A repeated name is mentioned only if it ends the ballot.
 fn ranked(ties: Ties, reading: Reading, words: &Words) -> String {
     let mut clauses = vec![
-        words.plain(if ties == Ties::Lot { "rule-ranked-lot" } else { "rule-ranked-earlier-rounds" }),
+        words.plain(if ties == Ties::Lot { key!("rule-ranked-lot") } else { key!("rule-ranked-earlier-rounds") }),
         words.plain(if reading.overvote == Slip::Ends {
-            "rule-ranked-overvote-ends"
+            key!("rule-ranked-overvote-ends")
         } else {
-            "rule-ranked-overvote-ignored"
+            key!("rule-ranked-overvote-ignored")
         }),
         match reading.skipped_ranks {
-            SkippedRanks::Any => words.plain("rule-ranked-skipped-any"),
+            SkippedRanks::Any => tr!(words, "rule-ranked-skipped-any"),
             SkippedRanks::AtMost(most) => {
-                words.say("rule-ranked-skipped", &Values::default().number("ranks", most, words))
+                tr!(words, "rule-ranked-skipped", ranks = most)
             }
         },
     ];
-    clauses.extend((reading.repeated == Slip::Ends).then(|| words.plain("rule-ranked-repeated-ends")));
+    clauses.extend((reading.repeated == Slip::Ends).then(|| tr!(words, "rule-ranked-repeated-ends")));
     clauses.join("; ")
 }
 
 /// Describes a comparison's threshold and whether it was met.
 pub fn verdict(comparison: &Comparison, words: &Words) -> String {
-    let key = if comparison.met { "comparison-met" } else { "comparison-missed" };
+    let key = if comparison.met { key!("comparison-met") } else { key!("comparison-missed") };
     words.say(key, &Values::default().text("bar", threshold(comparison.bar, words)))
 }
 
 /// Formats a threshold: `not less than 7%`.
 pub fn threshold(threshold: Threshold, words: &Words) -> String {
     let key = match threshold {
-        Threshold::MoreThan(_) => "bar-more-than",
-        Threshold::NotLessThan(_) => "bar-not-less-than",
+        Threshold::MoreThan(_) => key!("bar-more-than"),
+        Threshold::NotLessThan(_) => key!("bar-not-less-than"),
     };
     words.say(key, &Values::default().text("bar", numbers::threshold(threshold, words.language())))
 }

@@ -15,6 +15,7 @@ use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::law::{annulment_rule, repeat_voting_months};
 use saylau_tally::outcome::Value;
 use saylau_tally::replacement::Figures;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use crate::assemble::{Assembled, SourceGroup, StationEntry};
@@ -150,7 +151,7 @@ impl Annuller<'_> {
             let message = msg!("nothing-to-annul", contest = self.contest.id, place);
             return Err(self.scope.file.error_at(stated.span.clone(), message).help(msg!("hint-spell-as-results")));
         }
-        stations.sort_by(|a, b| (&a.constituency, &a.station).cmp(&(&b.constituency, &b.station)));
+        stations.compact_sort_by(|a, b| (&a.constituency, &a.station).cmp(&(&b.constituency, &b.station)));
         if stated.annulment.repeat_date.is_some() {
             for station in &mut stations {
                 self.count_repeat_voting(station);

@@ -13,6 +13,7 @@ use saylau_sources::sheet::RowPlace;
 use saylau_tally::count::{Account, Count, StationCount};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use crate::annulments::Standing;
@@ -129,7 +130,7 @@ struct Assembler<'a> {
 impl Assembler<'_> {
     /// Merges the readings of one source group and stores the resulting stations.
     fn assemble_group(&mut self, group: SourceGroup, mut readings: Vec<SourceRows>) -> Result<(), Error> {
-        readings.sort_by_key(|reading| reading.usage);
+        readings.compact_sort_by_key(|reading| reading.usage);
         self.remove_duplicate_ballots(&mut readings)?;
         let mut protocols = Vec::new();
         let mut tallies = Vec::new();
@@ -217,7 +218,7 @@ impl Assembler<'_> {
         readings: &mut [SourceRows],
     ) -> Result<BTreeSet<Origin>, Error> {
         let mut removed = BTreeSet::new();
-        numbered.sort_by(|(contest, _, a), (other, _, b)| {
+        numbered.compact_sort_by(|(contest, _, a), (other, _, b)| {
             let by_order = || self.sort_key(a.origin).cmp(&self.sort_key(b.origin));
             (contest, &a.within, &a.number).cmp(&(other, &b.within, &b.number)).then_with(by_order)
         });
@@ -277,7 +278,7 @@ impl Assembler<'_> {
     /// Keeps one protocol per station, rejects the others and returns the stations by contest index. The version
     /// selected in `election.toml` is kept, or the first protocol if none is selected.
     fn deduplicate_protocols(&mut self, mut protocols: Vec<Protocol>) -> BTreeMap<usize, Vec<StationEntry>> {
-        protocols.sort_by_key(|protocol| protocol.origin);
+        protocols.compact_sort_by_key(|protocol| protocol.origin);
         let counted = self.counted_indices(&protocols);
         let mut count_by_contest: BTreeMap<usize, usize> = BTreeMap::new();
         for protocol in &protocols {
@@ -377,7 +378,7 @@ impl Assembler<'_> {
         // Tallies within a contest are usually sorted already. Both sorts are stable, so a station's first tally stays
         // first.
         tallies.sort_by_cached_key(|tally| tally.located.contest);
-        tallies.sort_by(|a, b| key(a).cmp(&key(b)));
+        tallies.compact_sort_by(|a, b| key(a).cmp(&key(b)));
         let mut entries: BTreeMap<usize, Vec<StationEntry>> = BTreeMap::new();
         let mut tallies = tallies.into_iter().peekable();
         while let Some(mut sum) = tallies.next() {

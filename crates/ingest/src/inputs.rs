@@ -6,6 +6,7 @@ use std::ops::Range;
 use rayon::prelude::*;
 use saylau_i18n::message::msg;
 use saylau_tally::finding::{Place, SetAside, Source};
+use saylau_tally::sort::CompactSort;
 use toml::Spanned;
 
 use crate::Options;
@@ -141,7 +142,7 @@ impl Inputs {
             slot.get_or_insert(file);
             readings.push(reading);
         }
-        readings.sort_by_key(|reading| reading.usage);
+        readings.compact_sort_by_key(|reading| reading.usage);
         let files =
             files.into_iter().collect::<Option<Vec<_>>>().ok_or_else(|| Error::internal("a file was not read"))?;
         described.build_protocols(scope, self, &files, &mut readings);

@@ -19,6 +19,7 @@ use saylau_tally::finding::{Acceptance, Code, Finding, Severity, Source};
 use saylau_tally::outcome::Value;
 use saylau_tally::relations;
 use saylau_tally::replacement::Earlier;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Text};
 
 use crate::assemble::{Assembled, SourceGroup, StationEntry, assemble, place};
@@ -582,7 +583,7 @@ fn common_region(count: &ContestCount, constituency: &Id) -> Option<Id> {
 
 fn sort_naturally(ids: BTreeSet<&Id>) -> Vec<Id> {
     let mut ids: Vec<Id> = ids.into_iter().cloned().collect();
-    ids.sort_by(|a, b| saylau_sources::natural::natural(a.as_str(), b.as_str()));
+    ids.compact_sort_by(|a, b| saylau_sources::natural::natural(a.as_str(), b.as_str()));
     ids
 }
 

@@ -11,6 +11,7 @@ use saylau_tally::election::{BallotOption, Constituency, ContestKind, Election};
 use saylau_tally::law::deputies::ListDeputies;
 use saylau_tally::law::{ContestResult, Edition};
 use saylau_tally::outcome::{Determination, Outcome};
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language, Text};
 
 use crate::contests::all_options;
@@ -100,7 +101,7 @@ impl Chamber {
             }
             records.push((record, name));
         }
-        records.sort_by_key(|(record, _)| record.election.date);
+        records.compact_sort_by_key(|(record, _)| record.election.date);
         let main = records.iter().rfind(|(record, _)| record.completes.is_none()).or(records.first());
         let edition = main.and_then(|(record, _)| record.edition.law());
         let mut chamber = Self::empty(edition.ok_or_else(|| msg!("no-results-given"))?);

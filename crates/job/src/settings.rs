@@ -183,7 +183,7 @@ impl Settings {
             }
             "quorum" => self.quorum = Some(value.parse_threshold(text)?),
             "expect" if text.contains('=') => {
-                self.controls.add_figures(text).ok_or_else(|| msg!("invalid-expect-option", text))?
+                self.controls.add_figures(text).ok_or_else(|| msg!("invalid-expect-option", text))?;
             }
             "expect" => self.named_files.push((InputKind::Controls, value.non_empty()?)),
             "provisional" => self.is_provisional = value.parse_bool()?,

@@ -283,9 +283,9 @@ pub(super) fn read(context: &SourceContext, format: Spanned<DescribedFormat>) ->
     let Some(files) = format.files else {
         return Err(file.error_at(span, msg!("source-files-missing")).help(msg!("hint-add-files")));
     };
-    let contest = context.select_contest(span, format.contest.as_ref(), columns.contest.as_ref())?;
-    let skips_other_contests = context.skips_other_contests(format.other_contests.as_ref(), &contest)?;
-    context.check_constituency(columns_span.clone(), columns.constituency.as_ref(), &contest)?;
+    let selector = context.select_contest(span, format.contest.as_ref(), columns.contest.as_ref())?;
+    let skips_other_contests = context.skips_other_contests(format.other_contests.as_ref(), &selector)?;
+    context.check_constituency(columns_span.clone(), columns.constituency.as_ref(), &selector)?;
     match (&columns.choice, &columns.votes) {
         (Some(choice), None) => {
             return Err(file.error_at(choice.0[0].span(), msg!("choice-without-votes")).help(msg!("hint-add-votes")));
@@ -300,7 +300,7 @@ pub(super) fn read(context: &SourceContext, format: Spanned<DescribedFormat>) ->
         }
         _ => {}
     }
-    let choices = context.choices(&format.choices, &contest, true)?;
+    let choices = context.choices(&format.choices, &selector, true)?;
     let rules = |rules: RulesFormat| rules.into_iter().map(|(column, texts)| rule(&column, texts)).collect();
     let description = Description {
         header: format.header.unwrap_or(Lines { first: 1, last: 1 }),
@@ -333,7 +333,7 @@ pub(super) fn read(context: &SourceContext, format: Spanned<DescribedFormat>) ->
             ..RowRules::default()
         },
         purpose: format.purpose,
-        contest,
+        contest: selector,
         skips_other_contests,
         station: columns.station.map_or_else(
             || vec![Spanned::new(columns_span.clone(), ColumnName::File(FileCell::NAME))],

@@ -232,7 +232,7 @@ impl SourceFormat {
 fn contest_selector(
     (context, span): TableContext,
     layout: Name,
-    (contest, columns): (Option<&Spanned<String>>, Option<&OneOrMany<ColumnName>>),
+    (name, columns): (Option<&Spanned<String>>, Option<&OneOrMany<ColumnName>>),
 ) -> Result<ContestSelector, Error> {
     match (layout, columns) {
         (Name::Cvr | Name::Form, None) => Ok(ContestSelector::File),
@@ -240,7 +240,7 @@ fn contest_selector(
             let error = context.file.error_at(columns.0[0].span(), msg!("key-unused-in-layout", key = "contest"));
             Err(error.help(msg!("hint-source-contests")))
         }
-        _ => context.select_contest(span, contest, columns),
+        _ => context.select_contest(span, name, columns),
     }
 }
 

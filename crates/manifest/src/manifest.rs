@@ -75,7 +75,9 @@ impl ElectionFormat {
     ///
     /// Panics if a source is [`SourceFormat::KindMismatch`], which [`parse`](Self::parse) never returns.
     pub fn to_toml(&self) -> String {
-        let Ok(Value::InlineTable(root)) = inline_toml(self).parse() else { unreachable!("a struct is serialized as a table") };
+        let Ok(Value::InlineTable(root)) = inline_toml(self).parse() else {
+            unreachable!("a struct is serialized as a table")
+        };
         let mut root = root.into_table();
         lay_out(&mut root, "");
         DocumentMut::from(root).to_string()

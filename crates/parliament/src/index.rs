@@ -11,6 +11,7 @@ use serde::Deserialize;
 
 use crate::votes::motion::Motion;
 use saylau_tally::law::{Act, Citation, Edition, Evidence, Parameter};
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Language;
 
 /// A part of the law.
@@ -274,7 +275,7 @@ the numbers in force; `--sources` adds the texts behind them, the code and the t
 fn parameters(text: &mut String) {
     text.push_str("\n## Parameters by date\n\n| Parameter | From | Value | Provision | Sure | Source |\n|---|---|---|---|---|---|\n");
     let mut seen: Vec<_> = Edition::all().iter().flat_map(Edition::parameters).collect();
-    seen.sort_by(|a, b| (&a.key, a.from).cmp(&(&b.key, b.from)));
+    seen.compact_sort_by(|a, b| (&a.key, a.from).cmp(&(&b.key, b.from)));
     seen.dedup();
     for parameter in seen {
         let Parameter { key, value, from, citation, sure, source } = parameter;

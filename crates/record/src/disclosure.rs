@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_tally::count::Accounts;
 use saylau_tally::count::{ContestCount, Count, Figure};
 use saylau_tally::secrecy::told;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use crate::record::Record;
@@ -85,7 +86,7 @@ fn find_revealed(
     // Each derived sum may yield others. The loop terminates because every iteration adds a new set of stations, and
     // there are finitely many.
     loop {
-        known.sort_by_key(|(stations, _)| stations.len());
+        known.compact_sort_by_key(|(stations, _)| stations.len());
         let new: Vec<StationSum> = known.iter().filter_map(|whole| remainder(whole, &known)).collect();
         let new: Vec<StationSum> =
             new.into_iter().filter(|(rest, _)| known.iter().all(|(other, _)| other != rest)).collect();

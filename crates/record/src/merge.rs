@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_tally::count::{ContestCount, Count, Overflow, StationCount};
 use saylau_tally::election::Contest;
 use saylau_tally::secrecy::{Merging, told};
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use crate::secrecy::{MergedRow, findings, option_ids};
@@ -77,7 +78,7 @@ pub fn merge(
             stations.push(StationCount { station: row, region, constituency, count: block.count });
         }
     }
-    stations.sort_by(|a, b| (&a.constituency, &a.station).cmp(&(&b.constituency, &b.station)));
+    stations.compact_sort_by(|a, b| (&a.constituency, &a.station).cmp(&(&b.constituency, &b.station)));
     merged.sort_by_cached_key(|row| (contest.constituencies.position(row.constituency.as_str()), row.row.clone()));
     Ok((!merged.is_empty()).then(|| (ContestCount { contest: contest.id.clone(), stations }, merged)))
 }
@@ -110,7 +111,7 @@ fn pool_regions(
         }
         pool.extend(regions.remove(&region).unwrap_or_default());
     }
-    pool.sort_by_key(|row| &row.station);
+    pool.compact_sort_by_key(|row| &row.station);
     regions.insert(None, pool);
     Ok(())
 }

@@ -8,10 +8,11 @@ use saylau_tally::count::Account;
 use saylau_tally::election::{ContestKind, Election};
 use saylau_tally::finding::{Acceptance, Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language};
 
 use crate::comparison::ComparedFinding;
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Values, Words, tr};
 use saylau_record::cell;
 use saylau_record::error::Error;
 use saylau_record::record::{ALWAYS_LISTED, FindingCount, FindingsRecord, LISTED, ListedFinding, was_note};
@@ -44,7 +45,7 @@ pub(crate) fn sort_findings(findings: &[Finding], acceptances: &[Acceptance]) ->
         })
         .collect();
     // The sort is stable, so findings with equal keys stay in creation order.
-    listed.sort_by(|a, b| sort_key(&a.finding).cmp(&sort_key(&b.finding)));
+    listed.compact_sort_by(|a, b| sort_key(&a.finding).cmp(&sort_key(&b.finding)));
     listed
 }
 
@@ -137,7 +138,7 @@ fn format_values(finding: &Finding) -> String {
 /// Returns the message of a finding in the language of `words`.
 pub(crate) fn message(finding: &Finding, election: Option<&Election>, words: &Words) -> String {
     if let Some(Value::Text(row)) = finding.values.get(WITHHELD) {
-        return words.say("figures-withheld", &Values::default().text("row", row));
+        return tr!(words, "figures-withheld", row);
     }
     let contests = election.into_iter().flat_map(|election| &election.contests);
     let contests = contests.filter(|contest| finding.contest.as_ref().is_none_or(|id| *id == contest.id));

@@ -14,6 +14,7 @@ use saylau_tally::finding::Severity;
 use saylau_tally::outcome::{Determination, ListSeats, Outcome};
 use saylau_tally::rules::ranked::Method;
 use saylau_tally::share::Share;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Language;
 
 use crate::terminal::summary::share_base;
@@ -101,7 +102,7 @@ pub(crate) fn rows_by_paper(record: &Record) -> impl Iterator<Item = (&Contest, 
                 let votes = sums.constituencies.get(&paper.id).map_or(&[][..], |count| &count.votes);
                 single_round_rows(contest, paper, votes, determination, pending)
             };
-            rows.sort_by_key(|row| (row.round, Reverse(row.votes)));
+            rows.compact_sort_by_key(|row| (row.round, Reverse(row.votes)));
             (contest, paper, rows)
         })
     })

@@ -11,6 +11,7 @@ use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_record::audit::record::Audit;
 use saylau_record::public_key::{KeyError, PublicKey};
 use saylau_tally::commission::{Commission, Member};
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, visible};
 
 use crate::documents::{self, Documents, ELECTION};
@@ -330,7 +331,7 @@ impl ToSign {
                     bytes.clone_from(&page);
                 }
             }
-            files.sort_by_key(|(name, _)| *name);
+            files.compact_sort_by_key(|(name, _)| *name);
             files.push((OUTPUTS, outputs(&files)));
         }
         let canonical = |path: &Path| fs::canonicalize(path).ok();

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::{Constituency, Contest, Election, Region, Round};
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Text};
 
 use super::apportion::apportion;
@@ -163,7 +164,7 @@ fn station_groups(
             None => groups.push(group(None, Totals::new(count, entitled, scale)?)),
         }
     }
-    groups.sort_by_key(|group| (group.constituency, group.region));
+    groups.compact_sort_by_key(|group| (group.constituency, group.region));
     Ok(groups)
 }
 

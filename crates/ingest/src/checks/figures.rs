@@ -3,6 +3,7 @@
 use saylau_i18n::message::msg;
 use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::finding::{Code, Finding, Severity};
+use saylau_tally::sort::CompactSort;
 
 use super::{Asker, Check};
 use crate::import::files::file_name;
@@ -121,7 +122,7 @@ fn check_unnumbered(count: &ContestCount, tables: &[Table], asker: &mut Asker) {
         station.station.as_str().rsplit('/').next().is_some_and(|name| name.contains(char::is_numeric))
     };
     let (mut numbered, others): (Vec<_>, Vec<_>) = count.stations.iter().partition(is_numbered);
-    numbered.sort_by_key(|station| station.station.as_str());
+    numbered.compact_sort_by_key(|station| station.station.as_str());
     let largest = numbered.iter().copied().map(votes).max().filter(|_| numbered.len() > others.len());
     for station in others.into_iter().filter(|_| !numbered.is_empty()) {
         let name = station.station.as_str();

@@ -5,6 +5,7 @@ use saylau_manifest::manifest::{Assumption, ElectionFormat};
 use saylau_tally::count::{Account, StationCount};
 use saylau_tally::election::{Constituency, Role as OptionRole};
 use saylau_tally::mapping::Layout;
+use saylau_tally::sort::CompactSort;
 
 use super::alike::Spelling;
 use super::alike_index::possible_pairs;
@@ -179,7 +180,7 @@ impl Names<'_> {
         let before = asker.len();
         for (index, other) in possible_pairs(&spellings) {
             let mut pair = [open[index], open[other]];
-            pair.sort_by_key(|option| self.votes[*option]);
+            pair.compact_sort_by_key(|option| self.votes[*option]);
             let [rare, usual] = pair;
             let are_together = || {
                 self.are_totals

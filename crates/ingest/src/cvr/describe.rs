@@ -12,6 +12,7 @@ use saylau_sources::form::Form;
 use saylau_sources::natural::natural;
 use saylau_sources::opening::OpenSettings;
 use saylau_sources::sheet::Sheet;
+use saylau_tally::sort::CompactSort;
 
 /// A summary of an export's contents.
 pub(crate) struct Described {
@@ -116,7 +117,7 @@ fn summarise_contest(system: System, contest: &Contest, only: bool) -> FileConte
     }
     if matches!(system, System::Ess | System::Hart | System::List) {
         // These formats have no candidate list, and the order of first appearance is arbitrary.
-        choices.sort_by(|a, b| natural(a, b));
+        choices.compact_sort_by(|a, b| natural(a, b));
     }
     if contest.choices.iter().any(|choice| choice.write_in) {
         choices.push(WRITE_IN.to_owned());

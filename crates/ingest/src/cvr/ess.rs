@@ -5,6 +5,7 @@
 //! choices are known only after all rows are read.
 
 use saylau_tally::finding::Code;
+use saylau_tally::sort::CompactSort;
 use std::collections::BTreeSet;
 
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote, folded};
@@ -285,7 +286,7 @@ impl NameColumns {
     fn learn_names(&mut self, contest: &mut Contest, cells: BTreeSet<String>) {
         let mut cells: Vec<String> = cells.into_iter().filter(|cell| !cell.is_empty()).collect();
         // A cell with several names is longer than each of them.
-        cells.sort_by_key(String::len);
+        cells.compact_sort_by_key(String::len);
         for cell in cells {
             let meaning = self.parse_cell(contest, &cell);
             self.known.insert(cell.into_bytes(), meaning);

@@ -8,6 +8,7 @@ use saylau_i18n::message::{Message, msg};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::input::InputPath;
 use saylau_sources::opening::{self, Members, OpenSettings, Opened};
+use saylau_tally::sort::CompactSort;
 
 use super::position::{PositionHandle, TrackingReader};
 use super::{System, clear_ballot};
@@ -57,7 +58,7 @@ pub(crate) fn sets_of(paths: &[InputPath]) -> Vec<Vec<usize>> {
             None => sets.push(vec![at]),
         }
     }
-    sets.sort_by_key(|set| set[0]);
+    sets.compact_sort_by_key(|set| set[0]);
     sets
 }
 

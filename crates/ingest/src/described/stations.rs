@@ -13,6 +13,7 @@ use saylau_tally::correction::Corrected;
 use saylau_tally::count::{Account, Count, StationCount};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use super::packed::{Figure, PlaceKey};
@@ -302,7 +303,7 @@ impl StationAssembler<'_, '_> {
     /// Builds the protocol of each station of a contest and stores it in the readings.
     fn build_contest(&mut self, contest: usize, mut runs: Vec<StationRun>) {
         // The runs are usually sorted already.
-        runs.sort_by_key(|run| (run.station, run.version));
+        runs.compact_sort_by_key(|run| (run.station, run.version));
         let stations =
             || runs.chunk_by(|previous, next| (previous.station, previous.version) == (next.station, next.version));
         let mut entries = Vec::with_capacity(stations().count());
@@ -402,7 +403,7 @@ impl StationAssembler<'_, '_> {
                 }
             }
         }
-        found.sort_by_key(|(line, ..)| *line);
+        found.compact_sort_by_key(|(line, ..)| *line);
         found
     }
 

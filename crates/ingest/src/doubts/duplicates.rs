@@ -8,6 +8,7 @@ use rustc_hash::{FxBuildHasher, FxHashMap};
 use saylau_tally::count::{Account, Count};
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use super::numbering::Numbering;
@@ -37,7 +38,7 @@ pub(crate) fn check(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> Ve
 fn check_contest(scope: &Scope, inputs: &Inputs, contest: usize, entries: &[StationEntry]) -> Vec<Finding> {
     let mut findings = Vec::new();
     let mut rows: Vec<&StationEntry> = entries.iter().filter(|entry| entry.origin().is_some()).collect();
-    rows.sort_by_key(|entry| entry.origin());
+    rows.compact_sort_by_key(|entry| entry.origin());
     let with_location = |finding: Finding, entry: &StationEntry| {
         let mut finding = finding.about(scope.contest_id(contest)).station(&entry.count.station);
         finding.place = entry.origin().map(|origin| place(inputs, origin));

@@ -13,6 +13,7 @@ use saylau_sources::input::InputPath;
 use saylau_sources::opening::{Members, OpenSettings};
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use super::contests::{BallotPaper, Contest};
@@ -449,7 +450,7 @@ impl Export {
             known.withdrawn.extend_from_slice(&own.withdrawn);
             let further: Vec<&String> = own.choices.iter().filter(|name| !known.choices.contains(name)).collect();
             known.choices.extend(further.into_iter().cloned());
-            known.choices.sort_by_key(|name| name == WRITE_IN);
+            known.choices.compact_sort_by_key(|name| name == WRITE_IN);
         }
     }
 

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use saylau_sources::form::{Position, Question, ValueKind};
+use saylau_tally::sort::CompactSort;
 
 use super::cells::is_nothing;
 use super::headings::{self, Numbered};
@@ -36,7 +37,7 @@ pub(crate) fn by_series(table: &Table, columns: &[usize]) -> Groups {
     let mut groups = group(columns, |column| Some(Numbered::parse(&table.headers[column])?.title));
     let number = |column: &usize| Numbered::parse(&table.headers[*column]).map(|numbered| numbered.number);
     for (_, columns) in &mut groups {
-        columns.sort_by_key(number);
+        columns.compact_sort_by_key(number);
     }
     groups
 }
@@ -131,7 +132,7 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Option<Ve
         questions.push(question);
     }
     questions.extend(groups.into_iter().map(|(title, columns)| of_names(title, &columns)));
-    questions.sort_by_key(|question| question.columns[0]);
+    questions.compact_sort_by_key(|question| question.columns[0]);
     let is_untitled = questions.len() == 1;
     let vote = |mut question: Question| {
         question.blank.extend(table.form.iter().flat_map(super::forms::Form::blank));

@@ -51,6 +51,7 @@ use saylau_manifest::manifest::ElectionFormat;
 use saylau_sources::coded::CodedFile;
 use saylau_sources::error::Error;
 use saylau_sources::input::InputPath;
+use saylau_tally::sort::CompactSort;
 
 pub use self::choices::{DraftChoices, RankedChoices, title_of};
 use self::manifest::Draft;
@@ -243,7 +244,7 @@ pub(crate) fn import_with(
     amend(&mut draft.format)?;
 
     let mut files: Vec<_> = tables.iter().map(|table| (table.head.path.clone(), table.stored_name.clone())).collect();
-    files.sort_by(|(_, left), (_, right)| left.cmp(right));
+    files.compact_sort_by(|(_, left), (_, right)| left.cmp(right));
     files.dedup();
     let count = cache.load(&draft.counted_toml(), &files, &request.options, request.digests);
     if let Ok(loaded) = &count {

@@ -8,6 +8,7 @@ use saylau_sources::natural::natural;
 use saylau_sources::nearest::nearest;
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
+use saylau_tally::sort::CompactSort;
 
 use super::contests::{BallotPaper, Contest, Part, is_contender};
 use super::paper::{Paper, key};
@@ -207,10 +208,10 @@ fn names_by_constituency<'c>(contest: &'c Contest) -> Vec<(String, Vec<Found<'c>
         let mut seen = BTreeSet::new();
         names.retain(|found| found.has_votes == with_votes.contains(found.name) && seen.insert(found.name));
         if is_by_cells {
-            names.sort_by(|left, right| natural(left.name, right.name));
+            names.compact_sort_by(|left, right| natural(left.name, right.name));
         }
     }
-    all.sort_by(|(left, _), (right, _)| natural(left, right));
+    all.compact_sort_by(|(left, _), (right, _)| natural(left, right));
     all
 }
 
@@ -255,7 +256,7 @@ fn add_missing_answer(options: &mut Vec<String>) {
             options.push(names[usize::from(is_latin)].to_owned());
         }
     }
-    options.sort_by_key(|name| words::option_role(name) != OptionRole::Yes);
+    options.compact_sort_by_key(|name| words::option_role(name) != OptionRole::Yes);
 }
 
 /// Adds the seats of each constituency, and the voters that ballots repeat in all rows of a station.

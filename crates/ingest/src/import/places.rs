@@ -13,6 +13,7 @@ use super::words::are_alike;
 use super::{Answer, Request, Role, Shape};
 use crate::checks::{Asker, Check, listed};
 use saylau_tally::Kind;
+use saylau_tally::sort::CompactSort;
 
 /// A function that finds the column with a given role, such as the region, in each table.
 type Finder<'f> = &'f dyn Fn(&Table) -> Option<usize>;
@@ -37,7 +38,7 @@ fn labels_by_place(part: &Part, places: &Column) -> Vec<(usize, usize)> {
         }
     });
     // Codes follow the order of the rows, so a stable sort finds long runs.
-    pairs.sort_by_key(|(place, _)| *place);
+    pairs.compact_sort_by_key(|(place, _)| *place);
     pairs.chunk_by_mut(|left, right| left.0 == right.0).for_each(<[_]>::sort_unstable);
     pairs.dedup();
     pairs
@@ -418,7 +419,7 @@ fn spellings(parts: &[Part], paper: &Paper) -> BTreeMap<String, String> {
     let mut usual: FxHashMap<(usize, String), &str> = FxHashMap::default();
     let mut found = BTreeMap::new();
     let mut all = Vec::from_iter(all);
-    all.sort_by_key(|(_, cell)| !is_mixed_case(cell));
+    all.compact_sort_by_key(|(_, cell)| !is_mixed_case(cell));
     for (level, cell) in all {
         // A number may be the code of a candidate too.
         let name = paper.renamed(cell).filter(|_| cell.parse::<u64>().is_err()).unwrap_or(cell);

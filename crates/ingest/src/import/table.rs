@@ -15,6 +15,7 @@ use saylau_sources::form::Marker;
 use saylau_sources::opening::{Opened, explain};
 use saylau_sources::records::{Record, Records, normalise_line_ends};
 use saylau_sources::row_rules::Numbers;
+use saylau_tally::sort::CompactSort;
 
 use super::cells::{is_nothing, is_numeric};
 use super::head::{Head, Row, clean};
@@ -453,7 +454,7 @@ impl Table {
             (first, state)
         };
         let mut states: Vec<(u64, T)> = std::iter::from_fn(read).fuse().par_bridge().map(scan).collect();
-        states.sort_by_key(|(first, _)| *first);
+        states.compact_sort_by_key(|(first, _)| *first);
         match failure.into_inner().unwrap_or_else(PoisonError::into_inner) {
             Some(error) => Err(explain(name, error)),
             None => Ok(states.into_iter().map(|(_, state)| state).collect()),

@@ -139,7 +139,7 @@ fn grouping<'s>(
             let is_word = matches!(&rule.fits, CellMatcher::Equals(texts) | CellMatcher::EqualsInOneLine(texts) if !texts.iter().any(has_digit));
             match column(&rule.column)? {
                 index if Some(index) == number && (is_word || rule.fits == CellMatcher::Empty) => {
-                    keeps_words |= is_word
+                    keeps_words |= is_word;
                 }
                 index => drop(needed.insert(index)),
             }

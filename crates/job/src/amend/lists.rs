@@ -7,6 +7,7 @@ use saylau_ingest::import::{ImportError, words};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_tally::election::{BallotOption, Constituency, Contest, Role};
 use saylau_tally::law::deputies::Seating;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, is_control};
 use toml_edit::{Array, Table, value};
 
@@ -102,7 +103,7 @@ impl ListsTable {
         }
         let position = |row: &usize| words::figure(&self.source.rows[*row][self.position]);
         for rows in lists.values_mut() {
-            rows.sort_by_key(position);
+            rows.compact_sort_by_key(position);
             // A gap may be a lost row, which would give the seat to the next candidate.
             if let Some((row, due)) = rows.iter().zip(1_u64..).find(|(row, due)| position(row) != Some(*due)) {
                 let error = self.row_error(*row, msg!("list-position-expected", due));

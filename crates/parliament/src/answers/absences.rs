@@ -7,8 +7,8 @@ use jiff::civil::Date;
 use saylau_tally::text::Language;
 
 use crate::answers::put;
-use saylau_i18n::numbers;
 use saylau_i18n::{Values, Words};
+use saylau_i18n::{key, numbers, tr};
 
 /// Renders the absences in three groups: more than three, undetermined, and the rest. Lines end with `\n`.
 pub fn render_absences(absences: &[Absences], language: Language) -> String {
@@ -16,29 +16,31 @@ pub fn render_absences(absences: &[Absences], language: Language) -> String {
     let mut text = String::new();
     let days =
         |days: &BTreeSet<Date>| days.iter().map(|day| numbers::date(*day, language)).collect::<Vec<_>>().join(", ");
-    for (key, answer) in [("absences-more", Some(true)), ("absences-perhaps", None), ("absences-fewer", Some(false))] {
+    for (key, answer) in
+        [(key!("absences-more"), Some(true)), (key!("absences-perhaps"), None), (key!("absences-fewer"), Some(false))]
+    {
         let of_these: Vec<_> = absences.iter().filter(|one| one.more_than_thrice() == answer).collect();
         if of_these.is_empty() {
             continue;
         }
         put(&mut text, &words.plain(key));
         for one in of_these {
-            let values = Values::default().text("member", one.member.to_string()).number(
-                "absent",
-                u64::try_from(one.absent.len()).unwrap_or(u64::MAX),
-                &words,
+            let mut line = tr!(
+                words,
+                "absences-of",
+                member = one.member.to_string(),
+                absent = u64::try_from(one.absent.len()).unwrap_or(u64::MAX)
             );
-            let mut line = words.say("absences-of", &values);
             if !one.absent.is_empty() {
                 line = format!("{line} ({})", days(&one.absent));
             }
             if !one.unclear.is_empty() {
                 let unclear = Values::default().text("days", days(&one.unclear));
-                line = format!("{line}; {}", words.say("absences-unclear", &unclear));
+                line = format!("{line}; {}", words.say(key!("absences-unclear"), &unclear));
             }
             put(&mut text, &format!("  {line}"));
         }
     }
-    put(&mut text, &words.plain(if absences.is_empty() { "absences-none" } else { "absences-reasons" }));
+    put(&mut text, &words.plain(if absences.is_empty() { key!("absences-none") } else { key!("absences-reasons") }));
     text
 }

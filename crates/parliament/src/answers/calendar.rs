@@ -5,8 +5,8 @@ use saylau_tally::text::Language;
 
 use crate::answers::put;
 use saylau_i18n::citation::{self, cited};
-use saylau_i18n::numbers;
 use saylau_i18n::{Values, Words};
+use saylau_i18n::{key, numbers, tr};
 
 /// Renders the answers, each with the verdict on the queried date, if any. Lines end with `\n`.
 pub fn render_calendar(answers: &[(Answer, Option<Verdict>)], language: Language) -> String {
@@ -21,13 +21,12 @@ pub fn render_calendar(answers: &[(Answer, Option<Verdict>)], language: Language
         if !answer.missing.is_empty() {
             let said = |fact: &Fact| format!("{} ({fact})", words.plain(&format!("word-fact-{fact}")));
             let facts: Vec<_> = answer.missing.iter().map(said).collect();
-            let values = Values::default().text("facts", facts.join(", "));
-            put(&mut text, &format!("  {}", words.say("calendar-missing", &values)));
+            put(&mut text, &format!("  {}", tr!(words, "calendar-missing", facts = facts.join(", "))));
         }
         reasons(&mut text, answer, &words);
     }
     if answers.is_empty() {
-        put(&mut text, &words.plain("calendar-nothing"));
+        put(&mut text, &tr!(words, "calendar-nothing"));
     }
     text
 }
@@ -42,18 +41,19 @@ fn heading(answer: &Answer, verdict: Option<Verdict>, words: &Words) -> String {
 /// Formats the lawful period.
 pub(super) fn time(answer: &Answer, words: &Words) -> String {
     let Some(range) = answer.allowed.filter(|_| answer.not_applicable.is_none()) else {
-        let key = if answer.not_applicable.is_some() { "calendar-not-applicable" } else { "calendar-unknown" };
+        let key =
+            if answer.not_applicable.is_some() { key!("calendar-not-applicable") } else { key!("calendar-unknown") };
         return words.plain(key);
     };
     let (first, last) = edges(range, words);
     let values = Values::default().text("first", first.clone().unwrap_or_default());
     let values = values.text("last", last.clone().unwrap_or_default());
     let key = match (&first, &last) {
-        (Some(first), Some(last)) if first == last => "calendar-on",
-        (Some(_), Some(_)) => "calendar-between",
-        (Some(_), None) => "calendar-from",
-        (None, Some(_)) => "calendar-until",
-        (None, None) => "calendar-always",
+        (Some(first), Some(last)) if first == last => key!("calendar-on"),
+        (Some(_), Some(_)) => key!("calendar-between"),
+        (Some(_), None) => key!("calendar-from"),
+        (None, Some(_)) => key!("calendar-until"),
+        (None, None) => key!("calendar-always"),
     };
     words.say(key, &values)
 }
@@ -72,10 +72,10 @@ fn reasons(text: &mut String, answer: &Answer, words: &Words) {
     for step in answer.not_applicable.iter().chain(&answer.steps) {
         put(text, &format!("  - {}", cited(step, words)));
     }
-    exceptions(text, "calendar-barred", &answer.barred, words);
-    exceptions(text, "calendar-disputed", &answer.disputed, words);
+    exceptions(text, key!("calendar-barred"), &answer.barred, words);
+    exceptions(text, key!("calendar-disputed"), &answer.disputed, words);
     for flag in &answer.flags {
-        put(text, &format!("  ! {}: {}", words.plain("calendar-note"), cited(flag, words)));
+        put(text, &format!("  ! {}: {}", tr!(words, "calendar-note"), cited(flag, words)));
     }
 }
 

@@ -14,7 +14,7 @@ use saylau_tally::outcome::{Step, Value};
 use saylau_tally::text::{Language, Text, visible};
 
 use saylau_i18n::wording::{self, sentence};
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Values, Words, key, tr};
 use saylau_i18n::{citation, numbers};
 
 /// Where the user states the facts of a vote.
@@ -42,10 +42,16 @@ pub fn render_vote(
     if let Some(title) = title {
         put(&mut text, 0, title.get(language));
     }
-    let heading = Values::default()
-        .text("motion", words.plain(&format!("word-motion-{}", decision.motion)))
-        .text("moment", moment(decision.at, language));
-    put(&mut text, 0, &words.say("vote-heading", &heading));
+    put(
+        &mut text,
+        0,
+        &tr!(
+            words,
+            "vote-heading",
+            motion = words.plain(&format!("word-motion-{}", decision.motion)),
+            moment = moment(decision.at, language)
+        ),
+    );
     put(&mut text, 0, &outcome(decision, &words));
     vote(&mut text, 1, decision, &words);
     put_facts(&mut text, &decision.steps, facts, &words);
@@ -60,14 +66,18 @@ pub fn render_vote(
         }
     }
     let count = |number: usize| u64::try_from(number).unwrap_or(u64::MAX);
-    let values = Values::default().number("findings", count(findings.len() + decision.findings.len()), &words).number(
-        "rows",
-        count(set_aside.len()),
-        &words,
+    put(
+        &mut text,
+        0,
+        &tr!(
+            words,
+            "vote-findings",
+            findings = count(findings.len() + decision.findings.len()),
+            rows = count(set_aside.len())
+        ),
     );
-    put(&mut text, 0, &words.say("vote-findings", &values));
     if let Some(minutes) = minutes(title, decision, findings, &words) {
-        put(&mut text, 0, &format!("\n{}\n{minutes}", words.plain("minutes-heading")));
+        put(&mut text, 0, &format!("\n{}\n{minutes}", tr!(words, "minutes-heading")));
     }
     text
 }
@@ -81,11 +91,11 @@ pub fn minutes(title: Option<&Text>, decision: &Decision, findings: &[Finding], 
     let rule = decision.motion.rule();
     let (key, by_bar) = match decision.outcome {
         VoteOutcome::Unresolved => return None,
-        VoteOutcome::Adopted => ("minutes-adopted", true),
-        VoteOutcome::NotAdopted => ("minutes-not-adopted", true),
-        VoteOutcome::NoQuorum => ("minutes-no-quorum", false),
-        VoteOutcome::Quorate => ("minutes-quorate", false),
-        VoteOutcome::Inadmissible => ("minutes-inadmissible", true),
+        VoteOutcome::Adopted => (key!("minutes-adopted"), true),
+        VoteOutcome::NotAdopted => (key!("minutes-not-adopted"), true),
+        VoteOutcome::NoQuorum => (key!("minutes-no-quorum"), false),
+        VoteOutcome::Quorate => (key!("minutes-quorate"), false),
+        VoteOutcome::Inadmissible => (key!("minutes-inadmissible"), true),
     };
     let counts: Vec<String> = decision.bodies.iter().map(|body| count_for_minutes(body, by_bar, words)).collect();
     let mut cited = match decision.outcome {
@@ -97,7 +107,7 @@ pub fn minutes(title: Option<&Text>, decision: &Decision, findings: &[Finding], 
     cited.retain(|citation| seen.insert(citation.clone()));
     let mut articles = citation::format_all(&cited, words);
     if !(IN_FORCE_FROM..=IN_FORCE_UNTIL).contains(&decision.at.date) {
-        articles = format!("{articles}; {}", words.say("minutes-wording", &Values::default().text("name", EDITION)));
+        articles = format!("{articles}; {}", tr!(words, "minutes-wording", name = EDITION));
     }
     let what = title.map_or_else(
         || words.plain(&format!("word-motion-{}", decision.motion)),
@@ -123,12 +133,13 @@ fn count_for_minutes(body: &BodyDecision, by_bar: bool, words: &Words) -> String
         .number("needed", margin.map_or(0, |margin| margin.needed), words)
         .number("total", comparison.map_or(count.total, |comparison| comparison.whole), words);
     match (count.against, count.abstained) {
-        _ if !by_bar => words.say("minutes-present", &values),
-        _ if count.body == Body::Parliament => words.say("minutes-signed", &values),
-        (Some(against), Some(abstained)) => {
-            words.say("minutes-votes", &values.number("against", against, words).number("abstained", abstained, words))
-        }
-        _ => words.say("minutes-votes-for", &values),
+        _ if !by_bar => words.say(key!("minutes-present"), &values),
+        _ if count.body == Body::Parliament => words.say(key!("minutes-signed"), &values),
+        (Some(against), Some(abstained)) => words.say(
+            key!("minutes-votes"),
+            &values.number("against", against, words).number("abstained", abstained, words),
+        ),
+        _ => words.say(key!("minutes-votes-for"), &values),
     }
 }
 
@@ -155,9 +166,9 @@ fn put_facts<'s>(text: &mut String, steps: impl IntoIterator<Item = &'s Step>, p
         }
     });
     let (key, written): (_, fn(&str) -> String) = match place {
-        FactsIn::Folder => ("facts-in-folder", |name| format!("{name} = …")),
-        FactsIn::CommandLine => ("facts-in-list", |name| format!("--fact {name}=…")),
-        FactsIn::Event => ("facts-in-event", |name| format!("{name} = …")),
+        FactsIn::Folder => (key!("facts-in-folder"), |name| format!("{name} = …")),
+        FactsIn::CommandLine => (key!("facts-in-list"), |name| format!("--fact {name}=…")),
+        FactsIn::Event => (key!("facts-in-event"), |name| format!("{name} = …")),
     };
     let facts: Vec<String> = asked.flatten().map(written).collect();
     if facts.is_empty() {
@@ -174,14 +185,14 @@ fn put_facts<'s>(text: &mut String, steps: impl IntoIterator<Item = &'s Step>, p
 /// Formats the outcome and its constitutional consequence in one line.
 pub fn outcome(decision: &Decision, words: &Words) -> String {
     let outcome = words.plain(&format!("word-vote-{}", decision.outcome.name()));
-    let line = words.say("vote-outcome-line", &Values::default().text("outcome", outcome));
+    let line = tr!(words, "vote-outcome-line", outcome);
     decision.consequence.as_ref().map_or(line.clone(), |step| format!("{line}. {}", format_message(step, words)))
 }
 
 /// Renders the notice that an unresolved vote was not written, with the remedy.
 pub fn render_open_vote(language: Language) -> String {
     let words = Words::of(language);
-    format!("{}\n{}\n", words.plain("refusal"), words.plain("refusal-provisional"))
+    format!("{}\n{}\n", tr!(words, "refusal"), tr!(words, "refusal-provisional"))
 }
 
 /// Renders a case: its accepted and refused events, its state, and the possible next events with their deadlines.
@@ -192,29 +203,29 @@ pub fn render_case(title: Option<&Text>, account: &Account, language: Language) 
         put(&mut text, 0, title.get(language));
     }
     let procedure = words.plain(&format!("word-procedure-{}", account.procedure));
-    put(&mut text, 0, &words.say("case-heading", &Values::default().text("procedure", procedure)));
+    put(&mut text, 0, &tr!(words, "case-heading", procedure));
     for entry in &account.entries {
         text.push('\n');
         happened(&mut text, entry, &words);
     }
     text.push('\n');
     let state = Values::default().text("state", state(&account.state, &words));
-    put(&mut text, 0, &words.say("case-state", &state));
+    put(&mut text, 0, &words.say(key!("case-state"), &state));
     if account.ended {
-        put(&mut text, 0, &words.plain("case-ended"));
+        put(&mut text, 0, &tr!(words, "case-ended"));
     }
     if let Some(question) = &account.open_question {
         format_step(&mut text, 0, '!', question, &words);
     } else if let Some(due) = &account.due {
         let values = Values::default().text("last", numbers::date(due.last_day, language));
         let format_message = match &due.lapse {
-            None => words.say("case-due", &values),
-            Some(lapse) => words.say("case-due-then", &values.text("lapse", self::state(lapse, &words))),
+            None => words.say(key!("case-due"), &values),
+            Some(lapse) => words.say(key!("case-due-then"), &values.text("lapse", self::state(lapse, &words))),
         };
         put(&mut text, 0, &format!("{format_message} [{}]", citation::format(&due.citation, &words)));
     }
     if !account.next.is_empty() {
-        put(&mut text, 0, &words.plain("case-next"));
+        put(&mut text, 0, &tr!(words, "case-next"));
     }
     for next in &account.next {
         put(&mut text, 1, &format!("- {}", format_next(next, &words)));
@@ -228,12 +239,12 @@ fn happened(text: &mut String, entry: &Entry, words: &Words) {
         .text("from", state(&entry.from, words))
         .text("to", state(&entry.to, words));
     let format_message = match &entry.event {
-        None => words.say("case-lapse", &values),
+        None => words.say(key!("case-lapse"), &values),
         Some(name) => {
             let key = match (entry.refused, entry.open) {
-                (true, _) => "case-refused",
-                (_, true) => "case-open",
-                _ => "case-event",
+                (true, _) => key!("case-refused"),
+                (_, true) => key!("case-open"),
+                _ => key!("case-event"),
             };
             words.say(key, &values.text("event", event(name, words)))
         }
@@ -261,7 +272,7 @@ fn vote(text: &mut String, indent: usize, decision: &Decision, words: &Words) {
         format_step(text, indent, '·', step, words);
     }
     if !matches!(decision.outcome, VoteOutcome::Adopted | VoteOutcome::Quorate) && !decision.reasons.is_empty() {
-        put(text, indent, &words.plain("vote-reasons"));
+        put(text, indent, &tr!(words, "vote-reasons"));
         for reason in &decision.reasons {
             let format_message = format_message(reason, words);
             put(text, indent, &format!("- {format_message}"));
@@ -279,15 +290,15 @@ fn figures(body: &BodyDecision, words: &Words) -> String {
         .number("total", count.total, words)
         .number("for", count.votes_for, words);
     if count.body == Body::Parliament {
-        return words.say("vote-signatures", &values);
+        return words.say(key!("vote-signatures"), &values);
     }
     let known = |values: Values, name: &str, number: Option<u64>| match number {
         Some(number) => values.number(name, number, words),
-        None => values.text(name, words.plain("word-not-stated")),
+        None => values.text(name, tr!(words, "word-not-stated")),
     };
     let values = known(values, "present", count.present);
     let values = known(values, "against", count.against);
-    words.say("vote-figures", &known(values, "abstained", count.abstained))
+    words.say(key!("vote-figures"), &known(values, "abstained", count.abstained))
 }
 
 /// Formats a step with its provision, and its arithmetic on a separate line.
@@ -307,9 +318,9 @@ fn format_finding(finding: &Finding, words: &Words) -> String {
     let values = Values::of(&finding.values, words, ToString::to_string);
     let format_message = words.say(&format!("finding-{}", finding.code), &values);
     let severity = match finding.severity {
-        Severity::Blocking => "severity-blocking",
-        Severity::Warning => "severity-warning",
-        Severity::Note => "severity-note",
+        Severity::Blocking => key!("severity-blocking"),
+        Severity::Warning => key!("severity-warning"),
+        Severity::Note => key!("severity-note"),
     };
     let place = finding.place.as_ref().map(|place| {
         let column = place.column.map_or_default(|column| format!(":{column}"));
@@ -321,12 +332,12 @@ fn format_finding(finding: &Finding, words: &Words) -> String {
 fn format_next(next: &Next, words: &Words) -> String {
     let values = Values::default().text("event", event(&next.event, words)).text("to", state(&next.to, words));
     let format_message = match &next.otherwise {
-        None => words.say("case-next-event", &values),
-        Some(otherwise) => words.say("case-next-vote", &values.text("otherwise", state(otherwise, words))),
+        None => words.say(key!("case-next-event"), &values),
+        Some(otherwise) => words.say(key!("case-next-vote"), &values.text("otherwise", state(otherwise, words))),
     };
     let after = next.after.map(|after| {
         let values = Values::default().text("moment", moment(after, words.language()));
-        format!("; {}", words.say("case-next-after", &values))
+        format!("; {}", words.say(key!("case-next-after"), &values))
     });
     format!("{format_message}{} [{}]", after.unwrap_or_default(), citation::format(&next.citation, words))
 }

@@ -3,11 +3,12 @@
 use std::collections::BTreeMap;
 
 use crate::composition::Composition;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language, Text};
 
 use crate::answers::put;
 use saylau_i18n::citation::cited;
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Values, Words, key, tr};
 
 /// A Chamber of Parliament.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -29,8 +30,8 @@ pub fn render_composition(
     let words = Words::of(language);
     let mut text = String::new();
     let key = match chamber {
-        Chamber::Majilis => "composition-majilis",
-        Chamber::Senate => "composition-senate",
+        Chamber::Majilis => key!("composition-majilis"),
+        Chamber::Senate => key!("composition-senate"),
     };
     let values =
         Values::default().number("filled", composition.filled(), &words).number("total", composition.total, &words);
@@ -39,11 +40,11 @@ pub fn render_composition(
         put(&mut text, &format!("  - {}", cited(step, &words)));
     }
     if !composition.parties.is_empty() {
-        put(&mut text, &format!("\n{}", words.plain("composition-parties")));
+        put(&mut text, &format!("\n{}", tr!(words, "composition-parties")));
         for (party, seats) in by_seats(composition) {
             let name = match party {
                 Some(party) => names.get(party).map_or_else(|| party.to_string(), |name| name.get(language).to_owned()),
-                None => words.plain("composition-no-party"),
+                None => tr!(words, "composition-no-party"),
             };
             put(&mut text, &format!("  {seats:>3}  {name}"));
         }
@@ -52,7 +53,7 @@ pub fn render_composition(
         text.push('\n');
     }
     for flag in &composition.flags {
-        put(&mut text, &format!("  ! {}: {}", words.plain("calendar-note"), cited(flag, &words)));
+        put(&mut text, &format!("  ! {}: {}", tr!(words, "calendar-note"), cited(flag, &words)));
     }
     text
 }
@@ -60,7 +61,7 @@ pub fn render_composition(
 /// Sorts the parties by size, with independents last.
 fn by_seats(composition: &Composition) -> Vec<(Option<&Id>, u64)> {
     let mut parties: Vec<_> = composition.parties.iter().map(|(party, seats)| (party.as_ref(), *seats)).collect();
-    parties.sort_by_key(|(party, seats)| (party.is_none(), u64::MAX - seats));
+    parties.compact_sort_by_key(|(party, seats)| (party.is_none(), u64::MAX - seats));
     parties
 }
 

@@ -8,9 +8,9 @@ use jiff::civil::DateTime;
 use saylau_tally::text::Language;
 
 use crate::answers::calendar::time;
-use saylau_i18n::Words;
 use saylau_i18n::citation;
 use saylau_i18n::citation::cited;
+use saylau_i18n::{Words, key, tr};
 
 /// Returns the limits in these answers as an iCalendar file. Lines end with CRLF and are folded at 75 bytes.
 pub fn calendar_ics(answers: &[Answer], language: Language) -> String {
@@ -30,9 +30,9 @@ pub fn calendar_ics(answers: &[Answer], language: Language) -> String {
             (first, last) => {
                 let first = first.filter(|_| !answer.matter.begins_with_its_event());
                 let labels = if whole_days {
-                    ["calendar-first-day", "calendar-last-day"]
+                    [key!("calendar-first-day"), key!("calendar-last-day")]
                 } else {
-                    ["calendar-begins", "calendar-ends"]
+                    [key!("calendar-begins"), key!("calendar-ends")]
                 };
                 let edges = [("first", labels[0], first), ("last", labels[1], last)];
                 for (name, label, at) in edges.into_iter().filter_map(|(name, label, at)| Some((name, label, at?))) {
@@ -64,7 +64,7 @@ fn event(text: &mut String, answer: &Answer, edge: Edge, words: &Words) {
         answer
             .barred
             .iter()
-            .map(|barred| format!("{}: {}", words.plain("calendar-barred"), cited(&barred.reason, words))),
+            .map(|barred| format!("{}: {}", tr!(words, "calendar-barred"), cited(&barred.reason, words))),
     );
     description.extend(answer.flags.iter().map(|flag| cited(flag, words)));
     line(text, "BEGIN:VEVENT");

@@ -8,9 +8,9 @@ use saylau_tally::law::{Act, Edition, Evidence, Parameter};
 use saylau_tally::text::Language;
 
 use crate::answers::put;
-use saylau_i18n::wording;
 use saylau_i18n::{Values, Words};
 use saylau_i18n::{citation, numbers};
+use saylau_i18n::{key, tr, wording};
 
 /// Options for rendering the law.
 #[derive(Clone, Copy, Debug)]
@@ -32,13 +32,13 @@ pub fn render_law(rows: &[&Row], view: LawView) -> String {
         text.push('\n');
     }
     let from = numbers::date(view.edition.in_force_from(), view.language);
-    put(&mut text, &words.say("law-edition", &Values::default().text("name", view.edition.name()).text("from", from)));
+    put(&mut text, &tr!(words, "law-edition", name = view.edition.name(), from));
     let of_1995 = rows.iter().any(|row| row.citation().act == Act::Constitution);
     if of_1995 && view.edition.in_force_from() >= END_OF_1995 {
-        put(&mut text, &words.plain("law-of-1995"));
+        put(&mut text, &tr!(words, "law-of-1995"));
     }
     if !view.sources {
-        put(&mut text, &words.plain("law-more"));
+        put(&mut text, &tr!(words, "law-more"));
     }
     text
 }
@@ -68,24 +68,24 @@ fn rule(text: &mut String, row: &Row, view: LawView, words: &Words) {
     };
     list(
         text,
-        &words.plain("law-parameters"),
+        &tr!(words, "law-parameters"),
         &row.parameters.iter().filter_map(in_force).map(said).collect::<Vec<_>>(),
     );
     let edges: Vec<_> = row.edge_case.iter().map(|edge| edge.get(view.language).to_owned()).collect();
-    list(text, &words.plain("law-edge-cases"), &edges);
+    list(text, &tr!(words, "law-edge-cases"), &edges);
     if !view.sources {
         return;
     }
-    put(text, &format!("  {}: {}", words.plain("law-code"), row.path()));
+    put(text, &format!("  {}: {}", tr!(words, "law-code"), row.path()));
     let cases = &row.cases;
     // A rule without a threshold is "not met" rather than "below".
-    let below = if row.bar { "law-below" } else { "law-not-met" };
+    let below = if row.bar { key!("law-below") } else { key!("law-not-met") };
     for (heading, lines) in [
-        ("law-met", &cases.met),
-        ("law-exact", &cases.exact),
+        (key!("law-met"), &cases.met),
+        (key!("law-exact"), &cases.exact),
         (below, &cases.below),
-        ("law-not-applicable", &cases.not_applicable),
-        ("law-tests", &row.tests),
+        (key!("law-not-applicable"), &cases.not_applicable),
+        (key!("law-tests"), &row.tests),
     ] {
         list(text, &words.plain(heading), lines);
     }
@@ -103,7 +103,7 @@ pub fn render_edition(edition: &Edition, language: Language) -> String {
     let from = numbers::date(edition.in_force_from(), language);
     let values = Values::default().text("name", edition.name()).text("from", from);
     let mut text = String::new();
-    put(&mut text, &words.say("law-edition", &values));
+    put(&mut text, &words.say(key!("law-edition"), &values));
     for parameter in edition.parameters() {
         put(&mut text, &format!("\n{} = {}", parameter.key, parameter.value));
         let named = words.plain(&format!("parameter-{}", parameter.key));
@@ -145,7 +145,7 @@ pub fn render_editions_apart(from: &Edition, to: &Edition, language: Language) -
         }
     }
     if text.is_empty() {
-        put(&mut text, &words.plain("law-nothing-differs"));
+        put(&mut text, &tr!(words, "law-nothing-differs"));
     }
     text
 }
@@ -153,7 +153,7 @@ pub fn render_editions_apart(from: &Edition, to: &Edition, language: Language) -
 fn since(parameter: &Parameter, words: &Words) -> String {
     let from = numbers::date(parameter.from, words.language());
     let provision = citation::format(&parameter.citation, words);
-    words.say("law-since", &Values::default().text("from", from).text("provision", provision))
+    tr!(words, "law-since", from, provision)
 }
 
 /// Formats the evidence for a parameter and the wording that it was taken from.

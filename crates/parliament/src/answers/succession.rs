@@ -5,8 +5,8 @@ use saylau_tally::text::Language;
 
 use crate::answers::put;
 use saylau_i18n::citation::cited;
-use saylau_i18n::numbers;
 use saylau_i18n::{Values, Words};
+use saylau_i18n::{key, numbers, tr};
 
 /// Renders the successor, the end of the term, the deadline for the oath, and the reasons. Lines end with `\n`.
 pub fn render_succession(succession: &Succession, language: Language) -> String {
@@ -14,13 +14,15 @@ pub fn render_succession(succession: &Succession, language: Language) -> String 
     let mut text = String::new();
     let named = |successor| Values::default().text("successor", words.plain(&format!("word-successor-{successor}")));
     let outcome = match succession.outcome {
-        Outcome::Successor { successor } => words.say("succession-successor", &named(successor)),
-        Outcome::CannotBeEstablished { missing } => words.say("succession-cannot-be-established", &named(missing)),
-        Outcome::Unresolved => words.plain("succession-unresolved"),
-        Outcome::NotApplicable => words.plain("succession-not-applicable"),
+        Outcome::Successor { successor } => words.say(key!("succession-successor"), &named(successor)),
+        Outcome::CannotBeEstablished { missing } => {
+            words.say(key!("succession-cannot-be-established"), &named(missing))
+        }
+        Outcome::Unresolved => tr!(words, "succession-unresolved"),
+        Outcome::NotApplicable => tr!(words, "succession-not-applicable"),
     };
     put(&mut text, &outcome);
-    for (key, day) in [("succession-oath-by", succession.oath_by), ("succession-until", succession.until)] {
+    for (key, day) in [(key!("succession-oath-by"), succession.oath_by), (key!("succession-until"), succession.until)] {
         if let Some(day) = day {
             let values = Values::default().text("day", numbers::date(day, language));
             put(&mut text, &format!("  {}", words.say(key, &values)));
@@ -30,7 +32,7 @@ pub fn render_succession(succession: &Succession, language: Language) -> String 
         put(&mut text, &format!("  - {}", cited(step, &words)));
     }
     for flag in &succession.flags {
-        put(&mut text, &format!("  ! {}: {}", words.plain("calendar-note"), cited(flag, &words)));
+        put(&mut text, &format!("  ! {}: {}", tr!(words, "calendar-note"), cited(flag, &words)));
     }
     text
 }

@@ -10,6 +10,7 @@ use jiff::civil::{Date, Time};
 use saylau_i18n::message::{Message, msg};
 use saylau_sources::error::Error;
 use saylau_sources::toml_text::TomlText;
+use saylau_tally::sort::CompactSort;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
 use toml::Spanned;
@@ -217,6 +218,6 @@ pub(super) fn counts(
             ..BodyCount::signatures(body, totals.total, totals.votes_for)
         });
     }
-    counts.sort_by_key(|count| count.body);
+    counts.compact_sort_by_key(|count| count.body);
     Ok(counts)
 }

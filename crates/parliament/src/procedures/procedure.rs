@@ -22,6 +22,7 @@ use crate::votes::motion::Motion;
 use crate::votes::roll::{Body, BodyCount};
 use saylau_tally::law::Citation;
 use saylau_tally::outcome::{Step, Value};
+use saylau_tally::sort::CompactSort;
 
 /// An enum whose values have names in files and documents.
 pub trait Named: Copy + Eq + std::fmt::Debug + 'static {
@@ -173,7 +174,7 @@ impl<P: Procedure> CaseRunner<P> {
     /// Records when the case entered some earlier states.
     #[must_use]
     pub fn after(mut self, mut before: Vec<(P::State, When)>) -> Self {
-        before.sort_by_key(|(_, at)| at.date);
+        before.compact_sort_by_key(|(_, at)| at.date);
         self.entered.splice(0..0, before);
         self
     }

@@ -20,6 +20,7 @@ use saylau_tally::finding::{Finding, Severity};
 use saylau_tally::law::Citation;
 use saylau_tally::outcome::{Comparison, Step, Value};
 use saylau_tally::share::Threshold;
+use saylau_tally::sort::CompactSort;
 
 /// The outcome of a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -196,7 +197,7 @@ fn voting(motion: Motion, voters: Voters, counts: &[BodyCount]) -> Result<Vec<Bo
         }
         ordered.push(count.clone());
     }
-    ordered.sort_by_key(|count| count.body);
+    ordered.compact_sort_by_key(|count| count.body);
     let all = matches!(voters, Voters::EachChamber | Voters::Together);
     let missing = |body: &&Body| !ordered.iter().any(|count| count.body == **body);
     if let Some(body) = allowed.iter().find(missing).filter(|_| all || ordered.is_empty()) {

@@ -17,8 +17,8 @@ use saylau_tally::law::{self, ContestResult, decide_election};
 use saylau_tally::share::Threshold;
 use saylau_tally::text::Id;
 
-use crate::reading::from_value;
 use crate::corrections::Corrections;
+use crate::reading::from_value;
 use crate::record::{Edition, FORMAT, Record};
 use crate::release::is_later;
 use crate::{canonical, digest};

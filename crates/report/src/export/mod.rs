@@ -13,6 +13,7 @@ use std::path::Path;
 use jiff::Timestamp;
 use saylau_i18n::message::{Message, msg};
 use saylau_tally::count::ContestCount;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language};
 
 use crate::documents::ELECTION;
@@ -138,7 +139,7 @@ impl Source<'_> {
             let name: &'static str = rctab::FILE_PATTERN.replace('#', &number.to_string()).leak();
             files.push((name, format!("{summary:#}\n").into_bytes()));
         }
-        files.sort_by_key(|(name, _)| *name);
+        files.compact_sort_by_key(|(name, _)| *name);
         Ok(Bundle { form: &EXPORT, files })
     }
 

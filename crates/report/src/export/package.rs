@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use crate::export::tables::{Column, Table};
 use crate::export::{EXPORT, PACKAGE, Source, format_digest, nist};
+use saylau_i18n::{key, tr};
 use saylau_record::error::Error;
 
 #[derive(Serialize)]
@@ -121,7 +122,7 @@ pub(super) fn write(source: &Source, tables: &[Table], report: Option<&[u8]>) ->
     let package = Package {
         name: Some(id).filter(|id| is_name(id)),
         title: source.join_translations(|words| record.election.title.get(words.language()).to_owned()),
-        description: source.notes("export-weighted-tables"),
+        description: source.notes(key!("export-weighted-tables")),
         format: EXPORT.format,
         status: source.status(),
         sources,
@@ -144,7 +145,7 @@ fn table_resource(table: &Table, source: &Source) -> Resource {
         profile: Some("tabular-data-resource"),
         kind: Some("table"),
         title: source.join_translations(|words| words.plain(table.title)),
-        description: Some(source.join_translations(|words| words.plain("export-defused"))),
+        description: Some(source.join_translations(|words| tr!(words, "export-defused"))),
         format: "csv",
         mediatype: "text/csv",
         encoding: "utf-8",

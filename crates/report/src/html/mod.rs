@@ -42,7 +42,7 @@ use crate::view::parts::PartsTable;
 use crate::view::previous::PreviousView;
 use crate::view::status::{self, banner, reasons};
 use crate::view::{rounds, titles};
-use saylau_i18n::{Values, Words, numbers};
+use saylau_i18n::{Values, Words, key, numbers, tr};
 use saylau_record::digest;
 use saylau_record::error::Error;
 use saylau_record::record::Record;
@@ -176,23 +176,27 @@ impl Part<'_> {
         let only_contest = self.contests.first().filter(|_| self.single());
         let decided = only_contest.and_then(ContestView::only);
         let sections = [
-            ("certain", "section-certain", self.certain().is_some()),
-            ("elected", "section-elected", !self.elected.is_empty()),
+            ("certain", key!("section-certain"), self.certain().is_some()),
+            ("elected", key!("section-elected"), !self.elected.is_empty()),
             ("1", self.places, only_contest.is_some() && decided.is_none()),
-            ("deputies", "seated-title", !self.deputies.is_empty()),
-            ("parts", "parts-title", !self.parts.is_empty()),
-            ("close", "section-close", !self.nearest.is_empty() || self.lens().is_some()),
-            ("since", "section-since", self.since.is_some()),
+            ("deputies", key!("seated-title"), !self.deputies.is_empty()),
+            ("parts", key!("parts-title"), !self.parts.is_empty()),
+            ("close", key!("section-close"), !self.nearest.is_empty() || self.lens().is_some()),
+            ("since", key!("section-since"), self.since.is_some()),
             (
                 "map",
-                "section-regions",
+                key!("section-regions"),
                 only_contest.is_some_and(|only_contest| only_contest.map.is_some() || only_contest.regions.is_some()),
             ),
-            ("stations", "section-stations", self.stations_note.is_some()),
-            ("law", "section-how", decided.is_some_and(|decided| !decided.steps.is_empty())),
-            ("ballots", "section-ballots", only_contest.is_some_and(|only_contest| !only_contest.accounts.is_empty())),
-            ("findings", "section-doubts", true),
-            ("verify", "section-verify", !self.alone),
+            ("stations", key!("section-stations"), self.stations_note.is_some()),
+            ("law", key!("section-how"), decided.is_some_and(|decided| !decided.steps.is_empty())),
+            (
+                "ballots",
+                key!("section-ballots"),
+                only_contest.is_some_and(|only_contest| !only_contest.accounts.is_empty()),
+            ),
+            ("findings", key!("section-doubts"), true),
+            ("verify", key!("section-verify"), !self.alone),
         ];
         sections.into_iter().filter(|(.., shown)| *shown).map(|(anchor, key, _)| (anchor, key)).collect()
     }
@@ -334,8 +338,7 @@ fn render_part(
     let waiting = record.certainty.first().filter(|_| record.certainty.len() == 1);
     let progress = match state {
         State::Counting(Progress { counted, stations: Some(all) }) => {
-            let voters = waiting
-                .map(|entry| words.say("certain-voters", &Values::default().number("voters", entry.voters, words)));
+            let voters = waiting.map(|entry| tr!(words, "certain-voters", voters = entry.voters));
             Some((numbers::permille(counted, all), voters.unwrap_or_default()))
         }
         _ => None,
@@ -343,13 +346,13 @@ fn render_part(
     let (state, state_class) = match state {
         State::Certified { .. } => (status::label(record, &state, words), "ok"),
         state if record.provisional || !state.is_final() => (status::label(record, &state, words), "now"),
-        _ if record.commission.as_ref().is_some_and(signs_by_hand) => (words.plain("state-counted-by-hand"), "final"),
-        _ if record.commission.is_some() => (words.plain("state-counted-with-commission"), "final"),
+        _ if record.commission.as_ref().is_some_and(signs_by_hand) => (tr!(words, "state-counted-by-hand"), "final"),
+        _ if record.commission.is_some() => (tr!(words, "state-counted-with-commission"), "final"),
         state => (status::label(record, &state, words), "final"),
     };
     let first = contests.first();
     let facts = lead.zip(first).map(|(lead, view)| facts::contest_facts(record, lead, view.turnout.clone(), words));
-    let note = if alone { "stations-need-script" } else { "stations-without-script" };
+    let note = if alone { key!("stations-need-script") } else { key!("stations-without-script") };
     let note = || words.say(note, &Values::default().number("stations", stations, words));
     let (title, inputs) = (titles::election(&record.election, words), InputsView::new(record, words));
     let margins = closeness::closest_margins(record, MAX_MARGINS, words);
@@ -366,9 +369,9 @@ fn render_part(
         doubts: facts::caveat_counts(record, inputs.assumed.len(), words),
         has_lead: record.election.contests.iter().filter(|contest| contest.first_round().is_none()).count() == 1,
         places: if lead.is_some_and(|lead| lead.kind == ContestKind::Senate) {
-            "section-regions"
+            key!("section-regions")
         } else {
-            "section-constituencies"
+            key!("section-constituencies")
         },
         headline,
         state,
@@ -394,7 +397,7 @@ fn render_part(
         law: law::sentences(record, words),
         by_edition: !record.is_all_custom(),
         stations: status::coverage_note(record, words),
-        made: words.say("verify-made", &Values::default().text("program", &record.program)),
+        made: tr!(words, "verify-made", program = record.program),
         alone,
         contests,
         words,

@@ -9,7 +9,7 @@ use crate::view::contest::{ConstituencyView, ContestView};
 use crate::view::map::MapView;
 use crate::view::ranked::Ranked;
 use crate::view::steps::{Block, Sentence};
-use saylau_i18n::Words;
+use saylau_i18n::{Words, key};
 
 /// Defines a template and the function that other templates call to embed it.
 macro_rules! piece {

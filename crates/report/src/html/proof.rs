@@ -8,8 +8,8 @@ use saylau_tally::text::Language;
 use crate::html::{self, EmbeddedData};
 use crate::view::status::banner;
 use crate::view::{contest, titles};
-use saylau_i18n::numbers;
 use saylau_i18n::{Values, Words};
+use saylau_i18n::{key, numbers, tr};
 use saylau_record::error::Error;
 use saylau_record::proof::{Proof, Subject};
 use saylau_record::record::Record;
@@ -58,9 +58,11 @@ fn render_part(proof: &Proof, record: &Record, language: Language) -> Result<Str
     let accounts = Account::ALL.into_iter().filter_map(|account| Some((account, count.accounts.get(&account)?)));
     let accounts = accounts.map(|(account, figure)| {
         let name = words.plain(&format!("account-{}", account.name()));
-        let values = Values::default().text("sum", whole(figure.sum)).text("stations", whole(figure.stations));
-        let sum =
-            if figure.stations == count.stations { whole(figure.sum) } else { words.say("proof-partly", &values) };
+        let sum = if figure.stations == count.stations {
+            whole(figure.sum)
+        } else {
+            tr!(words, "proof-partly", sum = whole(figure.sum), stations = whole(figure.stations))
+        };
         (name, sum)
     });
     let options = constituency.map_or(&[][..], |constituency| &constituency.options);
@@ -76,7 +78,7 @@ fn render_part(proof: &Proof, record: &Record, language: Language) -> Result<Str
             .chain(subject.region().map(|region| contest::region_name(&record.election, region, &words)))
             .collect(),
         banner: html::banner(record, &words),
-        merged: (matches!(subject, Subject::Station { .. }) && count.stations > 1).then(|| words.plain("proof-merged")),
+        merged: (matches!(subject, Subject::Station { .. }) && count.stations > 1).then(|| tr!(words, "proof-merged")),
         accounts: accounts.collect(),
         votes: votes.map(|(option, votes)| (option.name.get(language).to_owned(), whole(*votes))).collect(),
         root: &proof.root,
@@ -91,15 +93,15 @@ pub(crate) fn heading(subject: &Subject, words: &Words) -> String {
     match subject {
         Subject::Station { stations, .. } => {
             let names = stations.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
-            let key = if stations.len() == 1 { "proof-station" } else { "proof-stations" };
+            let key = if stations.len() == 1 { key!("proof-station") } else { key!("proof-stations") };
             words.say(key, &Values::default().text("stations", names))
         }
         Subject::Region { region: Some(region), .. } => {
-            words.say("proof-region", &Values::default().text("region", region.to_string()))
+            tr!(words, "proof-region", region = region.to_string())
         }
-        Subject::Region { region: None, .. } => words.plain("proof-no-region"),
+        Subject::Region { region: None, .. } => tr!(words, "proof-no-region"),
         Subject::Constituency { constituency, .. } => {
-            words.say("proof-constituency", &Values::default().text("constituency", constituency.to_string()))
+            tr!(words, "proof-constituency", constituency = constituency.to_string())
         }
     }
 }

@@ -14,6 +14,7 @@ use saylau_tally::count::{Account, ContestCount};
 use saylau_tally::election::{Constituency, Contest};
 use saylau_tally::expected::MissingStation;
 use saylau_tally::outcome::Determination;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language, Text};
 
 use super::packed::{self, Predictor};
@@ -23,31 +24,31 @@ use crate::view::near_threshold::NearThreshold;
 use crate::view::regions::base_is_all_ballots;
 use crate::view::titles::{self, in_all_languages};
 use crate::view::{rounds, standing};
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Values, Words, key};
 use saylau_record::error::Error;
 use saylau_record::record::Record;
 
 /// The message keys that the script uses. Their messages may contain `{name}` placeholders.
 const MESSAGE_KEYS: [&str; 19] = [
-    "column-region",
-    "histogram-leader",
-    "histogram-share",
-    "stations-by-number",
-    "stations-by-share",
-    "stations-by-turnout",
-    "stations-contest",
-    "stations-everywhere",
-    "stations-found",
-    "stations-merged",
-    "stations-missing",
-    "stations-more",
-    "stations-not-open",
-    "stations-order",
-    "stations-prove",
-    "stations-search",
-    "stations-voters",
-    "stations-without-protocol",
-    "accounts-turnout",
+    key!("column-region"),
+    key!("histogram-leader"),
+    key!("histogram-share"),
+    key!("stations-by-number"),
+    key!("stations-by-share"),
+    key!("stations-by-turnout"),
+    key!("stations-contest"),
+    key!("stations-everywhere"),
+    key!("stations-found"),
+    key!("stations-merged"),
+    key!("stations-missing"),
+    key!("stations-more"),
+    key!("stations-not-open"),
+    key!("stations-order"),
+    key!("stations-prove"),
+    key!("stations-search"),
+    key!("stations-voters"),
+    key!("stations-without-protocol"),
+    key!("accounts-turnout"),
 ];
 
 /// The station data embedded in a page.
@@ -267,7 +268,7 @@ fn rows<'a>(
         votes: &[],
     });
     let mut rows: Vec<_> = counted.chain(missing).collect();
-    rows.sort_by_key(|row| row.station);
+    rows.compact_sort_by_key(|row| row.station);
     rows
 }
 

@@ -16,9 +16,9 @@ use crate::view::inputs::InputsView;
 use crate::view::status;
 use crate::view::steps::Sentence;
 use crate::vote_record::VoteRecord;
-use saylau_i18n::numbers;
+use saylau_i18n::Words;
 use saylau_i18n::wording::{self, sentence};
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{key, numbers, tr};
 use saylau_parliament::answers::chambers::{minutes, moment, outcome};
 use saylau_record::error::Error;
 
@@ -71,7 +71,7 @@ struct BodyRow {
 impl BodyRow {
     fn new(count: &BodyCount, words: &Words) -> Self {
         let whole = |number: u64| numbers::whole(number, words.language());
-        let known = |number: Option<u64>| number.map_or_else(|| words.plain("word-not-stated"), whole);
+        let known = |number: Option<u64>| number.map_or_else(|| tr!(words, "word-not-stated"), whole);
         Self {
             name: words.plain(&format!("word-{}", count.body)),
             total: whole(count.total),
@@ -123,12 +123,12 @@ fn render_part(record: &VoteRecord, language: Language, record_sha256: &str) -> 
         signed: record.motion.rule().voters == Voters::Together,
         doubtful: record.counts.iter().any(|count| unknown_votes(count) > 0),
         bodies: record.counts.iter().chain(together).map(|count| BodyRow::new(count, words)).collect(),
-        by_name: record.digests.votes_csv.as_ref().map(|_| words.plain("vote-by-name")),
+        by_name: record.digests.votes_csv.as_ref().map(|_| tr!(words, "vote-by-name")),
         flags: to_sentences(&decision.flags),
         steps: to_sentences(&decision.steps),
         inputs: InputsView::from_findings(&record.findings, None, &record.sources, words),
         record_sha256,
-        made: words.say("verify-made", &Values::default().text("program", &record.program)),
+        made: tr!(words, "verify-made", program = record.program),
         words,
     };
     part.render().map_err(|error| super::render_error(&error))
@@ -149,9 +149,9 @@ fn motion_name(record: &VoteRecord, words: &Words) -> String {
 
 /// Returns a sentence that names the wording applied, and a second one if a different wording was in force on the day.
 fn law_sentences(record: &VoteRecord, words: &Words) -> Vec<String> {
-    let mut lines = vec![words.say("vote-wording", &Values::default().text("name", &record.edition))];
+    let mut lines = vec![tr!(words, "vote-wording", name = record.edition)];
     if record.other_edition().is_some() {
-        lines.push(words.plain("vote-other-wording"));
+        lines.push(tr!(words, "vote-other-wording"));
     }
     lines
 }
@@ -164,15 +164,15 @@ fn other_wording_banner(record: &VoteRecord, words: &Words) -> Option<String> {
 
 /// Returns the text printed on every sheet of a provisional or hypothetical result.
 fn print_banner(record: &VoteRecord, words: &Words) -> Option<String> {
-    other_wording_banner(record, words).or_else(|| record.provisional.then(|| words.plain("state-open")))
+    other_wording_banner(record, words).or_else(|| record.provisional.then(|| tr!(words, "state-open")))
 }
 
 /// Returns the reasons why the result is provisional.
 fn provisional_reasons(record: &VoteRecord, words: &Words) -> Vec<String> {
     let (blocking, _) = record.findings.of_severity(Severity::Blocking);
-    let findings = words.say("reason-findings", &Values::default().number("findings", blocking, words));
+    let findings = tr!(words, "reason-findings", findings = blocking);
     let unresolved = record.decision.outcome == VoteOutcome::Unresolved;
     let mut reasons: Vec<String> = (blocking > 0).then_some(findings).into_iter().collect();
-    reasons.extend(unresolved.then(|| words.plain("word-vote-unresolved")));
+    reasons.extend(unresolved.then(|| tr!(words, "word-vote-unresolved")));
     reasons
 }

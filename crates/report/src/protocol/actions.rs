@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use saylau_i18n::wording::capitalize;
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Values, Words, key, tr};
 use saylau_record::record::{FindingCount, Record};
 use saylau_tally::finding::{Acceptance, Finding};
 use saylau_tally::text::Id;
@@ -20,13 +20,13 @@ use crate::view::{inputs, titles};
 pub(super) fn sections(record: &Record, words: &Words) -> Vec<Section> {
     let corrections = CorrectionsView::new(record, words).into_iter().flat_map(|view| {
         let earlier = correction_sections(record, &view.earlier_rows, words);
-        [(view.title(), change_sections(record, view, words)), ("section-earlier-corrections", earlier)]
+        [(view.title(), change_sections(record, view, words)), (key!("section-earlier-corrections"), earlier)]
     });
     let others = [
-        ("section-annulled", annulled_sections(record, words)),
-        ("section-accepted-below", lower_acceptance_sections(record, words)),
-        ("section-acceptances", acceptance_sections(record, words)),
-        ("protocol-lots", lot_sections(record, words)),
+        (key!("section-annulled"), annulled_sections(record, words)),
+        (key!("section-accepted-below"), lower_acceptance_sections(record, words)),
+        (key!("section-acceptances"), acceptance_sections(record, words)),
+        (key!("protocol-lots"), lot_sections(record, words)),
     ];
     corrections
         .chain(others)
@@ -41,7 +41,7 @@ fn join_stated(texts: [&str; 2], separator: &str) -> String {
 
 /// Returns a line with the author, date and reason of an action. The author and the date may be empty.
 fn action_line(author: &str, date: &str, reason: &str, words: &Words) -> Block {
-    let reason = format!("{}: {reason}", words.plain("protocol-reason"));
+    let reason = format!("{}: {reason}", tr!(words, "protocol-reason"));
     Block::text(join_stated([&join_stated([author, date], ", "), &reason], ". "))
 }
 
@@ -56,14 +56,14 @@ fn qualified_author(part: &str, author: &str) -> String {
     join_stated([part, author], ": ")
 }
 
-const PLACE: (Column, &str) = (Column::Text, "column-question");
-const FIGURE: (Column, &str) = (Column::Text, "column-figure");
-const OLD: (Column, &str) = (Column::Number, "column-old");
-const NEW: (Column, &str) = (Column::Figure, "column-new");
+const PLACE: (Column, &str) = (Column::Text, key!("column-question"));
+const FIGURE: (Column, &str) = (Column::Text, key!("column-figure"));
+const OLD: (Column, &str) = (Column::Number, key!("column-old"));
+const NEW: (Column, &str) = (Column::Figure, key!("column-new"));
 
 fn annulled_sections(record: &Record, words: &Words) -> Vec<Section> {
     let to_section = |AnnulledFigures { heading, rows, notes }| {
-        let table = Block::table([FIGURE, (Column::Number, "column-number")], rows, words);
+        let table = Block::table([FIGURE, (Column::Number, key!("column-number"))], rows, words);
         Section::new([Block::text(heading)].into_iter().chain(table).chain(notes.into_iter().map(Block::note)))
     };
     AnnulledFigures::all(record, words).into_iter().map(to_section).collect()
@@ -71,7 +71,7 @@ fn annulled_sections(record: &Record, words: &Words) -> Vec<Section> {
 
 fn new_protocol_section(protocol: ProtocolView, words: &Words) -> Section {
     let figures = Block::table([FIGURE, OLD, NEW], protocol.lines, words);
-    let figures = figures.unwrap_or_else(|| Block::text(words.plain("new-protocol-merged")));
+    let figures = figures.unwrap_or_else(|| Block::text(tr!(words, "new-protocol-merged")));
     Section::new([Block::heading(protocol.heading), Block::text(protocol.receipt), figures])
 }
 
@@ -86,7 +86,7 @@ fn correction_sections(record: &Record, rows: &[CorrectionRow], words: &Words) -
                 row.new.clone(),
             ]
         });
-        let table = Block::table([PLACE, (Column::Label, "column-station"), FIGURE, OLD, NEW], cells, words);
+        let table = Block::table([PLACE, (Column::Label, key!("column-station")), FIGURE, OLD, NEW], cells, words);
         Section::new(
             [action_line(&qualified_author(&rows[0].part, &rows[0].author), &rows[0].date, &rows[0].reason, words)]
                 .into_iter()
@@ -103,7 +103,7 @@ fn change_sections(record: &Record, view: CorrectionsView, words: &Words) -> Vec
     let (verdict, [before, after], totals_heading) = (view.verdict(), view.outcome_headers(), view.totals_heading());
     let mut sections: Vec<Section> =
         view.protocols.into_iter().map(|protocol| new_protocol_section(protocol, words)).collect();
-    let heading = view.compares_figures.then(|| Block::heading(words.plain("section-corrections")));
+    let heading = view.compares_figures.then(|| Block::heading(tr!(words, "section-corrections")));
     sections.extend(prepend_heading(heading, correction_sections(record, &view.rows, words)));
     sections.extend(view.withheld_remark.map(|remark| Section::new([Block::note(remark)])));
 
@@ -124,8 +124,11 @@ fn change_sections(record: &Record, view: CorrectionsView, words: &Words) -> Vec
     sections
 }
 
-const ACCEPTED_COLUMNS: [(Column, &str); 3] =
-    [(Column::Label, "column-question"), (Column::Label, "column-station"), (Column::Text, "column-finding")];
+const ACCEPTED_COLUMNS: [(Column, &str); 3] = [
+    (Column::Label, key!("column-question")),
+    (Column::Label, key!("column-station")),
+    (Column::Text, key!("column-finding")),
+];
 
 fn lower_acceptance_sections(record: &Record, words: &Words) -> Vec<Section> {
     let to_section = |rows: &[AcceptedRow]| {
@@ -159,7 +162,7 @@ fn acceptance_sections(record: &Record, words: &Words) -> Vec<Section> {
     if let Some(last) = sections.last_mut() {
         last.blocks.extend(unlisted_totals(record, words));
         let rows = record.findings.rows_set_aside;
-        let not_counted = || words.say("protocol-rows-not-counted", &Values::default().number("rows", rows, words));
+        let not_counted = || tr!(words, "protocol-rows-not-counted", rows);
         last.blocks.extend((rows > 0).then(|| Block::text(not_counted())));
     }
     sections
@@ -192,7 +195,7 @@ fn unlisted_totals(record: &Record, words: &Words) -> Vec<Block> {
     let has_more = |count: &&FindingCount| count.accepted > listed.get(count.code.as_str()).copied().unwrap_or(0);
     let total_line = |count: &FindingCount| {
         let values = Values::default().text("finding", words.heading(&format!("finding-{}", count.code)));
-        Block::text(words.say("protocol-accepted-in-all", &values.number("accepted", count.accepted, words)))
+        Block::text(words.say(key!("protocol-accepted-in-all"), &values.number("accepted", count.accepted, words)))
     };
     record.findings.counts.iter().filter(has_more).map(total_line).collect()
 }
@@ -208,7 +211,13 @@ fn lot_sections(record: &Record, words: &Words) -> Vec<Section> {
             row.date,
         ]
     });
-    let columns = ["column-question", "column-among", "column-chosen", "column-author", "column-date"];
+    let columns = [
+        key!("column-question"),
+        key!("column-among"),
+        key!("column-chosen"),
+        key!("column-author"),
+        key!("column-date"),
+    ];
     Block::table(columns.map(|key| (Column::Text, key)), rows, words)
         .into_iter()
         .map(|table| Section::new([table]))

@@ -1,11 +1,12 @@
 //! The annexes that follow the signatures: figures by constituency and region, the arithmetic, and how the files were
 //! read.
 
-use saylau_i18n::{Values, Words, numbers};
+use saylau_i18n::{Words, key, numbers, tr};
 use saylau_record::record::Record;
 use saylau_sources::natural::natural;
 use saylau_tally::count::Count;
 use saylau_tally::finding::Severity;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use super::blocks::{Block, Column, Section, prepend_heading};
@@ -33,17 +34,17 @@ impl Annexes {
     pub(super) fn new(record: &Record, contests: &[ContestPart], words: &Words) -> Self {
         let mut annexes = Self::default();
         annexes.add(
-            &words.plain("parts-title"),
+            &tr!(words, "parts-title"),
             PartsTable::all(record, words).iter().flat_map(summary_sections).collect(),
             words,
         );
         for part in contests {
             let contest = if contests.len() > 1 { format!(" ({})", part.view.title) } else { String::new() };
             if part.has_annex() {
-                annexes.add(&(words.plain("protocol-annex-constituencies") + &contest), part.constituencies(), words);
+                annexes.add(&(tr!(words, "protocol-annex-constituencies") + &contest), part.constituencies(), words);
             }
             if let [only] = &part.races().collect::<Vec<_>>()[..] {
-                annexes.add(&(words.plain("protocol-annex-regions") + &contest), region_sections(part, only), words);
+                annexes.add(&(tr!(words, "protocol-annex-regions") + &contest), region_sections(part, only), words);
             }
         }
         let decided: Vec<&ConstituencyView> = contests.iter().flat_map(|part| &part.view.constituencies).collect();
@@ -52,10 +53,13 @@ impl Annexes {
             Section::new(place.into_iter().chain(constituency.steps.iter().flat_map(|block| step_blocks(block, words))))
         };
         let step_sections = decided.iter().filter(|constituency| !constituency.steps.is_empty()).map(steps_section);
-        annexes.add(&words.plain("section-how"), step_sections.collect(), words);
+        annexes.add(&tr!(words, "section-how"), step_sections.collect(), words);
         // Put the number of warnings in the title, so that signers see it without turning the page.
-        let warnings = Values::default().number("warnings", record.findings.of_severity(Severity::Warning).0, words);
-        annexes.add(&words.say("protocol-annex-reading", &warnings), vec![reading::section(record, words)], words);
+        annexes.add(
+            &tr!(words, "protocol-annex-reading", warnings = record.findings.of_severity(Severity::Warning).0),
+            vec![reading::section(record, words)],
+            words,
+        );
         annexes
     }
 
@@ -63,8 +67,7 @@ impl Annexes {
         if sections.is_empty() {
             return;
         }
-        let number = Values::default().number("number", self.list.len() as u64 + 1, words);
-        let title = format!("{}. {subject}", words.say("protocol-annex", &number));
+        let title = format!("{}. {subject}", tr!(words, "protocol-annex", number = self.list.len() as u64 + 1));
         self.list.push(Block::note(&title));
         self.sections.extend(prepend_heading([Block::title(title)], sections));
     }
@@ -93,13 +96,13 @@ fn region_sections(part: &ContestPart, race: &Race) -> Vec<Section> {
     let sums = record.sums.iter().find(|sums| sums.contest == contest.id);
     let mut counts: Vec<_> = sums.and_then(|sums| sums.regions.get(&race.paper.id)).into_iter().flatten().collect();
     let place = |id: &Id| record.election.regions.iter().position(|region| region.id == *id).unwrap_or(usize::MAX);
-    counts.sort_by(|(a, _), (b, _)| place(a).cmp(&place(b)).then_with(|| natural(a.as_str(), b.as_str())));
+    counts.compact_sort_by(|(a, _), (b, _)| place(a).cmp(&place(b)).then_with(|| natural(a.as_str(), b.as_str())));
     let table = |chunk: &[(&Id, &Count)]| {
         let names = chunk.iter().map(|(id, _)| region_name(&record.election, id, words));
         let counts: Vec<&Count> = chunk.iter().map(|(_, count)| *count).collect();
         Section::new([Block::Table {
             columns: [Column::Text].into_iter().chain(chunk.iter().map(|_| Column::Number)).collect(),
-            head: [words.plain("column-region")].into_iter().chain(names).collect(),
+            head: [tr!(words, "column-region")].into_iter().chain(names).collect(),
             rows: region_rows(part, race, &counts),
         }])
     };
@@ -146,11 +149,17 @@ fn step_blocks(step: &steps::Block, words: &Words) -> Vec<Block> {
             [Block::text(format!("{text} [{citation}]"))].into_iter().chain(compared).collect()
         }
         steps::Block::Comparisons(table) => {
-            let keys = [table.of, "column-arithmetic", "column-result"];
+            let keys = [table.of, key!("column-arithmetic"), key!("column-result")];
             captioned_table(table, keys, |row| [&row.name, &row.arithmetic, &row.verdict], words)
         }
         steps::Block::Quotas(table) => {
-            let keys = [table.of, "column-votes", "column-integer", "column-remainder", "column-extra"];
+            let keys = [
+                table.of,
+                key!("column-votes"),
+                key!("column-integer"),
+                key!("column-remainder"),
+                key!("column-extra"),
+            ];
             let extra = |has: bool| if has { "+ 1" } else { "–" };
             captioned_table(
                 table,
@@ -160,7 +169,7 @@ fn step_blocks(step: &steps::Block, words: &Words) -> Vec<Block> {
             )
         }
         steps::Block::Averages(table) => {
-            let keys = [table.of, "column-votes", "column-seats", "column-last", "column-next"];
+            let keys = [table.of, key!("column-votes"), key!("column-seats"), key!("column-last"), key!("column-next")];
             captioned_table(table, keys, |row| [&row.name, &row.votes, &row.seats, &row.last, &row.next], words)
         }
     }

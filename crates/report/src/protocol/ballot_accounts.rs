@@ -1,5 +1,6 @@
 //! The voter and ballot figures that a commission certifies. Assumed figures are excluded.
 
+use saylau_i18n::tr;
 use saylau_tally::count::{Account, Count, Figure};
 
 use super::blocks::{Block, Column, spell_number};
@@ -20,7 +21,7 @@ impl ContestPart<'_> {
         // Prefer the quorum's share, which is never rounded onto its threshold.
         let turnout = quorum.filter(|quorum| quorum.is_turnout).map(|quorum| quorum.share.clone());
         let turnout = turnout.or_else(|| accounts::turnout(contest, count, words)).filter(|_| is_known);
-        let turnout = turnout.map(|share| [words.plain("accounts-turnout"), share, String::new()]);
+        let turnout = turnout.map(|share| [tr!(words, "accounts-turnout"), share, String::new()]);
         Block::table([(Column::Text, ""), (Column::Figure, ""), (Column::Note, "")], rows.chain(turnout), words)
     }
 
@@ -38,13 +39,13 @@ impl ContestPart<'_> {
             whole.accounts.insert(Account::Valid, Figure { sum, stations: count.stations });
         }
         let stations = accounts::station_count(count).filter(|_| self.has_stations);
-        let mut lines: Vec<_> = stations.map(|number| (words.plain("protocol-stations"), number)).into_iter().collect();
+        let mut lines: Vec<_> = stations.map(|number| (tr!(words, "protocol-stations"), number)).into_iter().collect();
         for row in accounts::rows(contest, &whole, Abstentions::new(&record.mappings, &contest.id), words) {
             if row.account == Account::Invalid {
-                lines.extend(cast.map(|number| (words.plain("protocol-cast"), number)));
+                lines.extend(cast.map(|number| (tr!(words, "protocol-cast"), number)));
             }
             let is_filled_in = lacks_invalid && matches!(row.account, Account::Invalid | Account::InBoxes);
-            match row.partial.or_else(|| is_filled_in.then(|| words.plain("protocol-as-far-as-stated"))) {
+            match row.partial.or_else(|| is_filled_in.then(|| tr!(words, "protocol-as-far-as-stated"))) {
                 _ if is_filled_in && row.number == 0 => {}
                 Some(remark) => lines.push((format!("{} ({remark})", row.name), row.number)),
                 None => lines.push((row.name, row.number)),

@@ -1,7 +1,7 @@
 //! A contest in the protocol: its votes in digits and in words, and the outcome in each constituency.
 
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, citation, numbers};
+use saylau_i18n::{Words, citation, key, numbers, tr};
 use saylau_record::places;
 use saylau_record::record::Record;
 use saylau_tally::count::Count;
@@ -73,13 +73,13 @@ impl<'r> ContestPart<'r> {
 
     /// Returns the message key of the constituency column's header.
     pub(super) fn constituency_header(&self) -> &'static str {
-        if self.contest.kind == ContestKind::Senate { "column-region" } else { "column-constituency" }
+        if self.contest.kind == ContestKind::Senate { key!("column-region") } else { key!("column-constituency") }
     }
 
     /// Returns the contest's sections of the signed text.
     pub(super) fn sections(&self) -> Vec<Section> {
         let mut first = self.introduction();
-        first.push(Block::heading(self.words.plain("protocol-figures")));
+        first.push(Block::heading(tr!(self.words, "protocol-figures")));
         if self.view.only().is_some() {
             return prepend_heading(first, self.races().flat_map(|race| self.figures(&race)).collect());
         }
@@ -87,7 +87,7 @@ impl<'r> ContestPart<'r> {
             first.extend(self.accounts_table(&accounts::contest_total(self.record, self.contest), None));
         }
         if self.has_annex() {
-            first.extend([&self.view.tally, &self.words.plain("protocol-in-annex")].map(Block::text));
+            first.extend([&self.view.tally, &tr!(self.words, "protocol-in-annex")].map(Block::text));
             return vec![Section::new(first)];
         }
         prepend_heading(first, self.constituencies())
@@ -109,7 +109,7 @@ impl<'r> ContestPart<'r> {
         // A missed quorum is already stated in the outcome.
         blocks.extend(decided.quorum.iter().filter(|quorum| quorum.met).map(|quorum| Block::text(&quorum.said)));
         blocks.extend(self.votes(race));
-        let bar = decided.bar.as_ref().map(|(bar, _)| words.say("sentence", &Values::default().text("text", bar)));
+        let bar = decided.bar.as_ref().map(|(bar, _)| tr!(words, "sentence", text = bar));
         blocks.extend(
             decided.base.clone().into_iter().chain(bar).reduce(|base, bar| format!("{base} {bar}")).map(Block::note),
         );
@@ -122,7 +122,7 @@ impl<'r> ContestPart<'r> {
         }
         let mut sections = vec![Section::new(blocks)];
         if let Some(ranked) = &decided.ranked {
-            let above = [Block::heading(words.plain("ranked-rounds")), Block::text(&ranked.summary)];
+            let above = [Block::heading(tr!(words, "ranked-rounds")), Block::text(&ranked.summary)];
             sections.extend(prepend_heading(
                 above,
                 ranked.tables.iter().map(|table| Section::new([rounds_table(table, words)])).collect(),
@@ -147,11 +147,14 @@ impl<'r> ContestPart<'r> {
             [name, votes, in_words, row.share.clone(), seats.unwrap_or_default()]
         });
         let columns = [
-            (Column::Text, "column-option"),
-            (Column::Figure, if decided.ranked.is_some() { "ranked-first-preferences" } else { "column-votes" }),
-            (Column::Note, "protocol-words"),
-            (Column::Number, "column-share"),
-            (Column::Number, "column-seats"),
+            (Column::Text, key!("column-option")),
+            (
+                Column::Figure,
+                if decided.ranked.is_some() { key!("ranked-first-preferences") } else { key!("column-votes") },
+            ),
+            (Column::Note, key!("protocol-words")),
+            (Column::Number, key!("column-share")),
+            (Column::Number, key!("column-seats")),
         ];
         Block::table(columns, rows, words)
     }
@@ -168,20 +171,20 @@ impl<'r> ContestPart<'r> {
         let row = |step: &Step| {
             let compared = step.comparison?;
             let [yes, all] = [compared.part, compared.whole].map(|number| numbers::whole(number, words.language()));
-            let result = words.plain(if compared.met { "column-majority" } else { "column-no-majority" });
+            let result = words.plain(if compared.met { key!("column-majority") } else { key!("column-no-majority") });
             let share = format_share(compared.part, compared.whole, step.comparison, words);
             Some([wording::values(step, &names, words).take("region"), all, yes, share, result])
         };
         let columns = [
-            (Column::Text, "column-region"),
-            (Column::Number, "protocol-took-part"),
-            (Column::Figure, "protocol-voted-for"),
-            (Column::Number, "column-share"),
-            (Column::Label, "column-result"),
+            (Column::Text, key!("column-region")),
+            (Column::Number, key!("protocol-took-part")),
+            (Column::Figure, key!("protocol-voted-for")),
+            (Column::Number, key!("column-share")),
+            (Column::Label, key!("column-result")),
         ];
         let format_step =
             |step| format!("{} [{}]", wording::step(step, &names, words), citation::format(&step.citation, words));
-        let mut blocks = vec![Block::heading(words.plain("protocol-majority-of-regions"))];
+        let mut blocks = vec![Block::heading(tr!(words, "protocol-majority-of-regions"))];
         blocks.extend(Block::table(columns, steps("region-").filter_map(row), words));
         blocks.extend(steps("regions-").map(format_step).map(Block::text));
         (blocks.len() > 1).then(|| Section::new(blocks))
@@ -195,7 +198,7 @@ fn rounds_table(table: &Table, words: &Words) -> Block {
         rows.map(|row| [&row.name].into_iter().chain(row.cells.iter().map(|cell| &cell.votes)).cloned().collect());
     Block::Table {
         columns: [Column::Text].into_iter().chain(table.head.iter().map(|_| Column::Number)).collect(),
-        head: [words.plain("column-option")].into_iter().chain(table.head.iter().cloned()).collect(),
+        head: [tr!(words, "column-option")].into_iter().chain(table.head.iter().cloned()).collect(),
         rows: rows.collect(),
     }
 }

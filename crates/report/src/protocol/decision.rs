@@ -1,6 +1,6 @@
 //! The decision printed above the signatures, which names everyone who is elected.
 
-use saylau_i18n::Words;
+use saylau_i18n::{Words, key, tr};
 use saylau_record::places;
 use saylau_record::record::Record;
 
@@ -24,7 +24,7 @@ pub(super) fn sections(
     end: impl Iterator<Item = Block>,
     words: &Words,
 ) -> Vec<Section> {
-    let mut blocks = vec![Block::title(words.plain("protocol-decision"))];
+    let mut blocks = vec![Block::title(tr!(words, "protocol-decision"))];
     let last: Vec<_> =
         contests.iter().map(|part| (part, last_rounds(part))).filter(|(_, races)| !races.is_empty()).collect();
     match &last[..] {
@@ -49,10 +49,14 @@ pub(super) fn sections(
 
 fn deputy_blocks(record: &Record, words: &Words) -> Vec<Block> {
     let lists = ListDeputies::all(record, words);
-    let mut blocks = Vec::from_iter(lists.first().map(|_| Block::heading(words.plain("seated-title"))));
+    let mut blocks = Vec::from_iter(lists.first().map(|_| Block::heading(tr!(words, "seated-title"))));
     for ListDeputies { said, named } in lists {
         blocks.push(Block::text(said));
-        blocks.extend(Block::table([(Column::Label, "seated-position"), (Column::Text, "seated-name")], named, words));
+        blocks.extend(Block::table(
+            [(Column::Label, key!("seated-position")), (Column::Text, key!("seated-name"))],
+            named,
+            words,
+        ));
     }
     blocks
 }
@@ -72,7 +76,7 @@ fn outcome_blocks(part: &ContestPart, races: &[Race]) -> Vec<Block> {
         let rows = decided.map(|decided| [decided.name.clone(), decided.outcome.clone()]);
         Block::table([(Column::Label, part.constituency_header()), (Column::Text, key)], rows, part.words)
     };
-    [(false, "column-outcome"), (true, "section-waiting")].into_iter().filter_map(table).collect()
+    [(false, key!("column-outcome")), (true, key!("section-waiting"))].into_iter().filter_map(table).collect()
 }
 
 /// Returns the headline with its caveats, the seats by party, and the applicable law.
@@ -83,20 +87,20 @@ fn summary_blocks(record: &Record, words: &Words) -> Vec<Block> {
     let beside = stand.into_iter().map(|line| if conditions.contains(&line) { strip_advice(&line) } else { line });
     let mut blocks: Vec<Block> = [Block::strong(first)].into_iter().chain(beside.map(Block::text)).collect();
     let has_new_protocols = record.comparison().is_some_and(|comparison| !comparison.protocols.is_empty());
-    blocks.extend(has_new_protocols.then(|| Block::text(words.plain("protocol-new-protocols"))));
+    blocks.extend(has_new_protocols.then(|| Block::text(tr!(words, "protocol-new-protocols"))));
     let earlier = record.comparison().map_or(0, |comparison| comparison.corrections);
     let is_corrected = record.corrections.as_ref().is_some_and(|corrections| corrections.count() as u64 > earlier);
-    blocks.extend(is_corrected.then(|| Block::text(words.plain("protocol-corrected"))));
+    blocks.extend(is_corrected.then(|| Block::text(tr!(words, "protocol-corrected"))));
     let with_parties = chamber.iter().filter(|chamber| chamber.is_of_many && !chamber.parties.is_empty());
     let seats = with_parties.flat_map(Chamber::rows).map(|row| {
         let (seats, in_words) = spell_number(row.seats, words);
         [row.name.clone(), seats, in_words, row.from.clone()]
     });
     let columns = [
-        (Column::Text, "protocol-party"),
-        (Column::Figure, "column-seats"),
-        (Column::Note, "protocol-words"),
-        (Column::Note, "protocol-of-them"),
+        (Column::Text, key!("protocol-party")),
+        (Column::Figure, key!("column-seats")),
+        (Column::Note, key!("protocol-words")),
+        (Column::Note, key!("protocol-of-them")),
     ];
     blocks.extend(Block::table(columns, seats, words));
     let has_stations = record.election.contests.iter().any(|contest| places::are_stations(record, contest));

@@ -1,6 +1,6 @@
 //! The introduction of a contest: the office or question, the place and the date.
 
-use saylau_i18n::Values;
+use saylau_i18n::{Values, key, tr};
 use saylau_tally::election::ContestKind;
 use saylau_tally::law::Edition;
 use saylau_tally::text::Id;
@@ -38,22 +38,22 @@ impl ContestPart<'_> {
         let names_office = !is_by_law && !is_question(contest) && self.distinct_title().is_some();
         let mut blocks = Vec::new();
         blocks.extend((is_one_of_many || names_office).then(|| Block::title(&view.title)));
-        blocks.extend(self.office().map(|key| line("protocol-office", &words.plain(key))));
+        blocks.extend(self.office().map(|key| line(key!("protocol-office"), &words.plain(key))));
         if is_by_law && is_question(contest) && !mentions_referendum(&titles::election(&record.election, words)) {
-            blocks.push(Block::text(words.plain("kind-referendum")));
+            blocks.push(Block::text(tr!(words, "kind-referendum")));
         }
         match self.question() {
-            Some(question) if !is_one_of_many => blocks.push(line("protocol-question", &question)),
+            Some(question) if !is_one_of_many => blocks.push(line(key!("protocol-question"), &question)),
             None if is_question(contest) => {
-                blocks.push(Block::Blanks { labels: vec![words.plain("protocol-question")] });
+                blocks.push(Block::Blanks { labels: vec![tr!(words, "protocol-question")] });
             }
             _ => {}
         }
         if matches!(contest.kind, ContestKind::Referendum { amends_constitution: Some(true), .. }) {
-            blocks.push(Block::text(words.plain("protocol-amends")));
+            blocks.push(Block::text(tr!(words, "protocol-amends")));
         }
         blocks.extend(self.place().map(Block::text));
-        blocks.extend(view.day.as_ref().map(|day| line("protocol-day", day)));
+        blocks.extend(view.day.as_ref().map(|day| line(key!("protocol-day"), day)));
         blocks.extend(view.kind.as_ref().filter(|_| !is_by_law && is_one_of_many).map(Block::text));
         blocks
     }
@@ -61,15 +61,18 @@ impl ContestPart<'_> {
     /// Returns the name of the only constituency, or the number of constituencies.
     fn place(&self) -> Option<String> {
         let Self { contest, words, .. } = self;
-        let named = |name: &str| format!("{}: {name}", words.plain("protocol-constituency"));
+        let named = |name: &str| format!("{}: {name}", tr!(words, "protocol-constituency"));
         let is_national =
             matches!(contest.kind, ContestKind::President | ContestKind::MajilisList | ContestKind::Referendum { .. });
         match &self.view.constituencies[..] {
-            [only] if only.id == Id::nation().as_str() => is_national.then(|| named(&words.plain("protocol-nation"))),
+            [only] if only.id == Id::nation().as_str() => is_national.then(|| named(&tr!(words, "protocol-nation"))),
             [only] => Some(named(&only.name)),
             many => {
-                let key =
-                    if contest.kind == ContestKind::Senate { "protocol-regions" } else { "protocol-constituencies" };
+                let key = if contest.kind == ContestKind::Senate {
+                    key!("protocol-regions")
+                } else {
+                    key!("protocol-constituencies")
+                };
                 Some(words.say(key, &Values::default().number("constituencies", many.len() as u64, words)))
             }
         }
@@ -96,12 +99,14 @@ impl ContestPart<'_> {
 
     fn office(&self) -> Option<&'static str> {
         Some(match self.contest.kind {
-            ContestKind::President => "office-president",
-            ContestKind::MajilisList if Edition::has_kurultai(self.record.edition.in_force_from) => "office-kurultai",
-            ContestKind::MajilisList | ContestKind::MajilisConstituency => "office-majilis",
-            ContestKind::Senate => "office-senate",
-            ContestKind::Akim => "office-akim",
-            ContestKind::Maslikhat { .. } => "office-maslikhat",
+            ContestKind::President => key!("office-president"),
+            ContestKind::MajilisList if Edition::has_kurultai(self.record.edition.in_force_from) => {
+                key!("office-kurultai")
+            }
+            ContestKind::MajilisList | ContestKind::MajilisConstituency => key!("office-majilis"),
+            ContestKind::Senate => key!("office-senate"),
+            ContestKind::Akim => key!("office-akim"),
+            ContestKind::Maslikhat { .. } => key!("office-maslikhat"),
             ContestKind::Referendum { .. } | ContestKind::Custom(_) => return None,
         })
     }

@@ -18,7 +18,7 @@ pub(crate) mod tests;
 
 use serde::Serialize;
 
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Words, tr};
 use saylau_record::record::Record;
 use saylau_record::signatures::Signatures;
 use saylau_record::state::State;
@@ -69,20 +69,20 @@ impl Protocol {
         signed.retain(|section| !section.blocks.is_empty());
         let title = titles::election(&record.election, words);
         let commission = record.commission.as_ref().map(|commission| commission.name.get(language).to_owned());
-        let mut day = format!("{}: {}", words.plain("protocol-day"), rounds::format_dates(record, words));
+        let mut day = format!("{}: {}", tr!(words, "protocol-day"), rounds::format_dates(record, words));
         if let Some(status) = unsigned_status(record, signatures, words) {
             day = format!("{day} · {status}");
         }
         Self {
             language: language.code(),
             commission: commission.filter(|name| *name != title),
-            heading: words.plain("protocol-heading"),
+            heading: tr!(words, "protocol-heading"),
             title,
             day,
             watermark: status::banner(record, words),
             signed,
             annexes: annexes.sections,
-            page: words.say("protocol-page", &Values::default().text("page", "{page}").text("pages", "{pages}")),
+            page: tr!(words, "protocol-page", page = "{page}", pages = "{pages}"),
             record_sha256: record_sha256.to_owned(),
         }
     }
@@ -104,7 +104,7 @@ fn unsigned_status(record: &Record, signatures: &Signatures, words: &Words) -> O
 fn status_section(record: &Record, signatures: &Signatures, words: &Words) -> Section {
     let part = record.election.part.iter().map(|part| part.get(words.language()));
     let mut blocks: Vec<Block> =
-        part.map(|part| Block::strong(format!("{}: {part}", words.plain("protocol-part")))).collect();
+        part.map(|part| Block::strong(format!("{}: {part}", tr!(words, "protocol-part")))).collect();
     let state = State::of(record, Some(signatures));
     if !matches!(state, State::Counted | State::OwnRule) {
         blocks.push(Block::title(status::label(record, &state, words)));
@@ -115,7 +115,7 @@ fn status_section(record: &Record, signatures: &Signatures, words: &Words) -> Se
     );
     blocks.extend(crate::view::completion::line(record, words).map(Block::text));
     if let Some(former) = &record.replaces {
-        blocks.extend([Block::strong(words.plain("protocol-replaces")), Block::text(former)]);
+        blocks.extend([Block::strong(tr!(words, "protocol-replaces")), Block::text(former)]);
     }
     Section::new(blocks)
 }

@@ -1,7 +1,7 @@
 //! The annex on how the files were read, with the assumptions and findings. It is written for a commission, so it omits
 //! command-line advice.
 
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Words, tr};
 use saylau_record::record::Record;
 use saylau_tally::finding::Code;
 
@@ -16,18 +16,18 @@ pub(super) fn section(record: &Record, words: &Words) -> Section {
     let inputs = InputsView::new(record, words);
     let mut blocks = vec![Block::text(inputs.basis)];
     if !inputs.assumed.is_empty() {
-        blocks.push(Block::heading(words.plain("section-assumed")));
+        blocks.push(Block::heading(tr!(words, "section-assumed")));
         let is_about_law = |(code, _): &(&str, String)| UNAVAILABLE_LAW_CODES.iter().any(|other| other.name() == *code);
         let (law, files): (Vec<_>, Vec<_>) = assumptions::by_code(record, words).into_iter().partition(is_about_law);
         blocks.extend(files.iter().map(|(_, line)| Block::text(strip_advice(line))));
 
-        blocks.extend((!law.is_empty()).then(|| Block::text(words.plain("protocol-law-in-part"))));
+        blocks.extend((!law.is_empty()).then(|| Block::text(tr!(words, "protocol-law-in-part"))));
     }
     let found = inputs.counts.into_iter().map(|row| [row.heading, row.said]);
     let found = Block::table([(Column::Text, ""), (Column::Number, "")], found, words);
-    blocks.extend([Block::heading(words.plain("section-findings")), found.unwrap_or_else(|| Block::text(inputs.none))]);
+    blocks.extend([Block::heading(tr!(words, "section-findings")), found.unwrap_or_else(|| Block::text(inputs.none))]);
     blocks.extend(inputs.rows_set_aside.map(Block::text));
-    blocks.push(Block::note(words.say("verify-made", &Values::default().text("program", &record.program))));
+    blocks.push(Block::note(tr!(words, "verify-made", program = record.program)));
     Section::new(blocks)
 }
 

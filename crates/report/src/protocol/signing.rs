@@ -4,7 +4,7 @@ use saylau_tally::commission::{Commission, Member, Role};
 
 use super::blocks::{Block, Column};
 use crate::terminal::signatures::role_name;
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Values, Words, key, tr};
 use saylau_record::signatures::{Signatures, Standing};
 
 /// The signature lines to print if the record names no commission: three officers and four members (Law on Elections,
@@ -16,36 +16,40 @@ const DEFAULT_ROLES: [Role; 7] =
 pub(super) fn blocks(commission: Option<&Commission>, signatures: &Signatures, words: &Words) -> Vec<Block> {
     let signed = signatures.signed();
     let mut blocks = vec![
-        Block::heading(words.plain("protocol-signatures")),
-        Block::Blanks { labels: vec![words.plain("protocol-drawn-up"), words.plain("protocol-place")] },
+        Block::heading(tr!(words, "protocol-signatures")),
+        Block::Blanks { labels: vec![tr!(words, "protocol-drawn-up"), tr!(words, "protocol-place")] },
         signature_table(commission, &signed, words),
     ];
     let mut notes = Vec::new();
     if let Some(commission) = commission {
         let all = Values::default().number("members", commission.members.len() as u64, words);
-        notes.push(words.say("protocol-must-sign", &all.number("must", commission.must_sign, words)));
+        notes.push(words.say(key!("protocol-must-sign"), &all.number("must", commission.must_sign, words)));
         if !signed.is_empty() {
-            let key = if signatures.suffices() { "protocol-digital-sufficient" } else { "protocol-digital-short" };
+            let key = if signatures.suffices() {
+                key!("protocol-digital-sufficient")
+            } else {
+                key!("protocol-digital-short")
+            };
             let values = Values::default().number("signed", signed.len() as u64, words);
             notes.push(words.say(key, &values.number("needed", commission.must_sign, words)));
         }
         blocks.extend(dissents(commission, signatures, words).iter().map(Block::text));
     }
-    notes.extend([words.plain("protocol-ink"), words.plain("protocol-source")]);
-    blocks.push(Block::Seal { text: words.plain("protocol-seal"), notes });
+    notes.extend([tr!(words, "protocol-ink"), tr!(words, "protocol-source")]);
+    blocks.push(Block::Seal { text: tr!(words, "protocol-seal"), notes });
     blocks
 }
 
 /// Returns a table with a line for each member. It has a column for digital signatures only if `signed` is not empty.
 fn signature_table(commission: Option<&Commission>, signed: &[&Member], words: &Words) -> Block {
     let mut columns = vec![
-        (Column::Text, "protocol-member-name"),
-        (Column::Text, "column-role"),
-        (Column::Signature, "protocol-signature"),
+        (Column::Text, key!("protocol-member-name")),
+        (Column::Text, key!("column-role")),
+        (Column::Signature, key!("protocol-signature")),
     ];
-    columns.extend((!signed.is_empty()).then_some((Column::Label, "protocol-digital")));
+    columns.extend((!signed.is_empty()).then_some((Column::Label, key!("protocol-digital"))));
     let named = |member: &Member| {
-        let digital = if signed.contains(&member) { words.plain("protocol-digital-yes") } else { String::new() };
+        let digital = if signed.contains(&member) { tr!(words, "protocol-digital-yes") } else { String::new() };
         let cells = [member.name.get(words.language()).to_owned(), role_name(member, words), String::new(), digital];
         cells[..columns.len()].to_vec()
     };
@@ -62,8 +66,7 @@ fn dissents(commission: &Commission, signatures: &Signatures, words: &Words) -> 
     let opinion = |(file, standing): &(String, Standing)| {
         let Standing::Dissent(id) = standing else { return None };
         let member = commission.member(id.as_str())?;
-        let values = Values::default().text("name", member.name.get(words.language())).text("file", file);
-        Some(words.say("protocol-dissent", &values))
+        Some(tr!(words, "protocol-dissent", name = member.name.get(words.language()), file))
     };
     signatures.files.iter().filter_map(opinion).collect()
 }

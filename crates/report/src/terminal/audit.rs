@@ -14,7 +14,7 @@ use saylau_tally::law::Assertion;
 use saylau_tally::share::Ratio;
 use saylau_tally::text::{Id, Language, visible};
 
-use saylau_i18n::{Phrases, Words};
+use saylau_i18n::{Phrases, Words, key};
 
 use crate::view::titles;
 
@@ -88,9 +88,9 @@ impl<'a> AuditFormatter<'a> {
             let _ = writeln!(text, "{line}");
         };
         line(match plan.draws {
-            None => self.phrases.say("audit-plan-too-many", &[("draws", &number(MOST_DRAWS))]),
+            None => self.phrases.say(key!("audit-plan-too-many"), &[("draws", &number(MOST_DRAWS))]),
             Some(draws) => self.phrases.say(
-                "audit-plan",
+                key!("audit-plan"),
                 &[
                     ("draws", &number(draws)),
                     ("stations", &number(plan.stations)),
@@ -101,12 +101,12 @@ impl<'a> AuditFormatter<'a> {
             ),
         });
         if plan.is_dear() {
-            line(self.phrases.plain("audit-dear"));
+            line(self.phrases.plain(key!("audit-dear")));
         }
         if let Some(assertion) = dearest(self.frame)? {
-            line(self.phrases.say("audit-dearest", &[("change", &self.describe_change(assertion))]));
+            line(self.phrases.say(key!("audit-dearest"), &[("change", &self.describe_change(assertion))]));
         }
-        line(self.phrases.say("audit-bound", &[("line", &self.phrases.account(self.frame.bound))]));
+        line(self.phrases.say(key!("audit-bound"), &[("line", &self.phrases.account(self.frame.bound))]));
         Ok(text)
     }
 
@@ -117,9 +117,9 @@ impl<'a> AuditFormatter<'a> {
         let mut names: Vec<String> = stations.iter().take(MAX_LISTED_STATIONS).map(first).collect();
         let more = u64::try_from(stations.len().saturating_sub(MAX_LISTED_STATIONS)).unwrap_or(u64::MAX);
         if more > 0 {
-            names.push(self.phrases.say("audit-more", &[("stations", &self.phrases.number(more))]));
+            names.push(self.phrases.say(key!("audit-more"), &[("stations", &self.phrases.number(more))]));
         }
-        let mut text = self.phrases.say("audit-fetch", &[("stations", &names.join(", "))]);
+        let mut text = self.phrases.say(key!("audit-fetch"), &[("stations", &names.join(", "))]);
         text.push('\n');
         let rows = stations.iter().copied().flatten().map(|row| &self.frame.rows[*row]);
         for together in rows.filter_map(|row| self.merged_note(row)) {
@@ -138,7 +138,7 @@ impl<'a> AuditFormatter<'a> {
         };
         let share = |parts| self.phrases.percent(parts, 10_000);
         line(self.phrases.say(
-            "audit-risk",
+            key!("audit-risk"),
             &[
                 ("draws", &self.phrases.number(record.draws)),
                 ("risk", &share(audit.risk.in_ten_thousandths())),
@@ -146,22 +146,22 @@ impl<'a> AuditFormatter<'a> {
             ],
         ));
         line(if record.risk.len() > MAX_FRACTION_LEN {
-            self.phrases.say("audit-exactly-in-file", &[("file", FILE)])
+            self.phrases.say(key!("audit-exactly-in-file"), &[("file", FILE)])
         } else {
-            self.phrases.say("audit-exactly", &[("fraction", &record.risk)])
+            self.phrases.say(key!("audit-exactly"), &[("fraction", &record.risk)])
         });
         match &record.conclusion {
-            Conclusion::Confirmed => line(format!("✓ {}", self.phrases.plain("audit-confirmed"))),
+            Conclusion::Confirmed => line(format!("✓ {}", self.phrases.plain(key!("audit-confirmed")))),
             Conclusion::DrawOn { draws, .. } => {
-                line(self.phrases.plain("audit-draw-on"));
+                line(self.phrases.plain(key!("audit-draw-on")));
                 if *draws >= record.plan.all_stations {
-                    line(self.phrases.plain("audit-dear"));
+                    line(self.phrases.plain(key!("audit-dear")));
                 }
                 text.push_str(&self.render_stations(&audit.needed));
             }
             Conclusion::CountAll { because } => {
                 line(self.full_count_reason(because));
-                line(format!("✗ {}", self.phrases.plain("audit-count-all")));
+                line(format!("✗ {}", self.phrases.plain(key!("audit-count-all"))));
             }
         }
         text
@@ -170,7 +170,7 @@ impl<'a> AuditFormatter<'a> {
     fn heading(&self, limit: Ratio) -> String {
         let contests: Vec<_> = self.frame.contests.iter().map(|contest| self.contest(contest)).collect();
         let values = [("contest", &*contests.join("; ")), ("limit", &self.limit(limit))];
-        format!("{}\n", self.phrases.say("audit-heading", &values))
+        format!("{}\n", self.phrases.say(key!("audit-heading"), &values))
     }
 
     fn limit(&self, limit: Ratio) -> String {
@@ -184,17 +184,17 @@ impl<'a> AuditFormatter<'a> {
         })?;
         let stations: Vec<&str> = merged.stations.iter().map(Id::as_str).collect();
         let values = [("row", merged.row.as_str()), ("stations", &stations.join(", "))];
-        Some(self.phrases.say("audit-together", &values))
+        Some(self.phrases.say(key!("audit-together"), &values))
     }
 
     fn differences(&self, audit: &Audit) -> String {
         let differing = &audit.record.differences;
         let counted = self.phrases.number(u64::try_from(audit.found.len()).unwrap_or(u64::MAX));
         if differing.is_empty() {
-            return format!("{}\n", self.phrases.say("audit-agree", &[("stations", &counted)]));
+            return format!("{}\n", self.phrases.say(key!("audit-agree"), &[("stations", &counted)]));
         }
         let number = self.phrases.number(u64::try_from(differing.len()).unwrap_or(u64::MAX));
-        let mut text = self.phrases.say("audit-differ", &[("differing", &number), ("stations", &counted)]);
+        let mut text = self.phrases.say(key!("audit-differ"), &[("differing", &number), ("stations", &counted)]);
         text.push('\n');
         for difference in differing {
             let _ = writeln!(text, "  {}", self.difference(difference));
@@ -219,16 +219,16 @@ impl<'a> AuditFormatter<'a> {
     fn full_count_reason(&self, because: &Because) -> String {
         match because {
             Because::Changed { constituency, .. } => {
-                self.phrases.say("audit-because-changed", &[("constituency", constituency.as_str())])
+                self.phrases.say(key!("audit-because-changed"), &[("constituency", constituency.as_str())])
             }
             Because::MoreBallots { station, .. } => {
-                self.phrases.say("audit-because-more-ballots", &[("station", station.as_str())])
+                self.phrases.say(key!("audit-because-more-ballots"), &[("station", station.as_str())])
             }
             Because::WholeBound { station, .. } => {
-                self.phrases.say("audit-because-whole-bound", &[("station", station.as_str())])
+                self.phrases.say(key!("audit-because-whole-bound"), &[("station", station.as_str())])
             }
             Because::TooManyDraws => {
-                self.phrases.say("audit-because-too-many-draws", &[("draws", &self.phrases.number(MOST_DRAWS))])
+                self.phrases.say(key!("audit-because-too-many-draws"), &[("draws", &self.phrases.number(MOST_DRAWS))])
             }
         }
     }
@@ -244,24 +244,28 @@ impl<'a> AuditFormatter<'a> {
         let is_list_contest = contest.is_some_and(Contest::is_of_lists);
         let change = match &assertion.comparison.change {
             Change::BelowBar { option } if !is_list_contest => {
-                self.phrases.say("change-too-few", &[("option", &name(option))])
+                self.phrases.say(key!("change-too-few"), &[("option", &name(option))])
             }
             Change::OverBar { option } if !is_list_contest => {
-                self.phrases.say("change-enough", &[("option", &name(option))])
+                self.phrases.say(key!("change-enough"), &[("option", &name(option))])
             }
-            Change::BelowBar { option } => self.phrases.say("change-below-bar", &[("option", &name(option))]),
-            Change::OverBar { option } => self.phrases.say("change-over-bar", &[("option", &name(option))]),
-            Change::Place { from, to } => self.phrases.say("change-place", &[("from", &name(from)), ("to", &name(to))]),
-            Change::Seat { from, to } => self.phrases.say("change-seat", &[("from", &name(from)), ("to", &name(to))]),
-            Change::Regions => self.phrases.plain("change-regions"),
-            Change::Quorum => self.phrases.plain("change-quorum"),
-            Change::Nobody => self.phrases.plain("change-nobody"),
+            Change::BelowBar { option } => self.phrases.say(key!("change-below-bar"), &[("option", &name(option))]),
+            Change::OverBar { option } => self.phrases.say(key!("change-over-bar"), &[("option", &name(option))]),
+            Change::Place { from, to } => {
+                self.phrases.say(key!("change-place"), &[("from", &name(from)), ("to", &name(to))])
+            }
+            Change::Seat { from, to } => {
+                self.phrases.say(key!("change-seat"), &[("from", &name(from)), ("to", &name(to))])
+            }
+            Change::Regions => self.phrases.plain(key!("change-regions")),
+            Change::Quorum => self.phrases.plain(key!("change-quorum")),
+            Change::Nobody => self.phrases.plain(key!("change-nobody")),
         };
         if assertion.constituency == Id::nation() {
             return change;
         }
         let constituency = assertion.constituency.as_str();
-        self.phrases.say("audit-in-constituency", &[("change", &change), ("constituency", constituency)])
+        self.phrases.say(key!("audit-in-constituency"), &[("change", &change), ("constituency", constituency)])
     }
 }
 

@@ -11,7 +11,7 @@ use crate::comparison::{
 use crate::view::corrections::place_name;
 use crate::view::{standing, status, titles};
 use saylau_i18n::wording::Names;
-use saylau_i18n::{Values, Words, numbers};
+use saylau_i18n::{Values, Words, key, numbers, tr};
 use saylau_record::record::Record;
 
 /// The maximum number of stations or findings that are listed individually.
@@ -22,20 +22,20 @@ pub fn render_comparison(comparison: &Comparison, language: Language) -> String 
     let words = Words::of(language);
     let mut text = String::new();
     let results = comparison.results.iter().zip(&comparison.records);
-    for (key, (result, record)) in ["comparison-first", "comparison-second"].into_iter().zip(results) {
+    for (key, (result, record)) in [key!("comparison-first"), key!("comparison-second")].into_iter().zip(results) {
         let name = Values::default().text("name", &result.edition);
         let status = status::label(record, &result.state, &words);
-        let edition = words.say("comparison-edition", &name);
+        let edition = words.say(key!("comparison-edition"), &name);
         let _ = writeln!(text, "{}: {}\n    {status}; {edition}", words.plain(key), result.record_sha256);
     }
     let [first, second] = &comparison.results;
     let supersedes =
         |newer: &ComparedResult, older: &ComparedResult| newer.replaces.as_ref() == Some(&older.record_sha256);
     let relation = match &first.replaces {
-        _ if supersedes(second, first) => Some(words.plain("comparison-follows")),
-        _ if supersedes(first, second) => Some(words.plain("comparison-precedes")),
+        _ if supersedes(second, first) => Some(tr!(words, "comparison-follows")),
+        _ if supersedes(first, second) => Some(tr!(words, "comparison-precedes")),
         Some(same) if second.replaces.as_ref() == Some(same) && first.record_sha256 != second.record_sha256 => {
-            Some(words.say("comparison-fork", &Values::default().text("sha256", same)))
+            Some(tr!(words, "comparison-fork", sha256 = same))
         }
         _ => None,
     };
@@ -43,17 +43,16 @@ pub fn render_comparison(comparison: &Comparison, language: Language) -> String 
         let _ = writeln!(text, "{relation}");
     }
     if comparison.equal {
-        let _ = writeln!(text, "\n{}", words.plain("comparison-equal"));
+        let _ = writeln!(text, "\n{}", tr!(words, "comparison-equal"));
         return text;
     }
     for contest in &comparison.contests {
         write_contest(&mut text, comparison, contest, &words);
     }
-    write_findings(&mut text, "comparison-gone", &comparison.findings_gone, &words);
-    write_findings(&mut text, "comparison-new", &comparison.findings_new, &words);
+    write_findings(&mut text, key!("comparison-gone"), &comparison.findings_gone, &words);
+    write_findings(&mut text, key!("comparison-new"), &comparison.findings_new, &words);
     if !comparison.members.is_empty() {
-        let members = Values::default().text("members", comparison.members.join(", "));
-        let _ = writeln!(text, "\n{}", words.say("comparison-members", &members));
+        let _ = writeln!(text, "\n{}", tr!(words, "comparison-members", members = comparison.members.join(", ")));
     }
     text
 }
@@ -66,31 +65,32 @@ fn write_contest(text: &mut String, comparison: &Comparison, contest: &ComparedC
             let result = record.results.iter().find(|result| result.contest == contest.contest);
             let all = result.into_iter().flat_map(|result| &result.determinations);
             let found = all.into_iter().find(|determination| determination.constituency == outcome.constituency);
-            let none = || words.plain("comparison-none");
+            let none = || tr!(words, "comparison-none");
             let found = record.election.contest(&contest.contest).zip(found);
             found.map_or_else(none, |(contest, found)| standing::outcome(record, contest, found, words))
         };
         let [first, second] = &comparison.records;
-        let values = Values::default().text("place", place(&outcome.constituency));
-        let _ = writeln!(text, "\n{}:", words.say("comparison-outcome", &values));
+        let _ = writeln!(text, "\n{}:", tr!(words, "comparison-outcome", place = place(&outcome.constituency)));
         let _ = writeln!(text, "  - {}\n  + {}", describe(first), describe(second));
     }
     for sum in &contest.sums {
-        let values = Values::default().text("place", place(&sum.constituency));
-        let _ = writeln!(text, "\n{}:", words.say("comparison-sum", &values));
+        let _ = writeln!(text, "\n{}:", tr!(words, "comparison-sum", place = place(&sum.constituency)));
         write_figures(text, comparison, contest, sum, words);
     }
     if contest.stations.is_empty() {
         return;
     }
     let title = election.contest(&contest.contest).map_or_default(|contest| titles::contest(election, contest, words));
-    let values = Values::default().number("stations", to_u64(contest.stations.len()), words).text("place", title);
-    let _ = writeln!(text, "\n{}", words.say("comparison-stations", &values));
+    let _ = writeln!(
+        text,
+        "\n{}",
+        tr!(words, "comparison-stations", stations = to_u64(contest.stations.len()), place = title)
+    );
     for station in contest.stations.iter().take(MAX_LISTED) {
         let key = match station.held {
-            Presence::Both => "comparison-station",
-            Presence::First => "comparison-station-first",
-            Presence::Second => "comparison-station-second",
+            Presence::Both => key!("comparison-station"),
+            Presence::First => key!("comparison-station-first"),
+            Presence::Second => key!("comparison-station-second"),
         };
         let name = station.station.as_ref().map_or("", Id::as_str);
         let values = Values::default().text("station", name).text("place", place(&station.constituency));
@@ -115,7 +115,7 @@ fn write_figures(
 
 pub(super) fn figure_line(figure: &ComparedFigure, names: &Names, words: &Words) -> String {
     let format_figure = |figure: Option<u64>| {
-        let none = || words.plain("correction-not-reported");
+        let none = || tr!(words, "correction-not-reported");
         figure.map_or_else(none, |figure| numbers::whole(figure, words.language()))
     };
 
@@ -149,8 +149,7 @@ fn write_findings(text: &mut String, key: &str, findings: &[ComparedFinding], wo
 
 fn write_omitted_count(text: &mut String, all: usize, words: &Words) {
     if all > MAX_LISTED {
-        let values = Values::default().number("more", to_u64(all - MAX_LISTED), words);
-        let _ = writeln!(text, "  {}", words.say("comparison-more", &values));
+        let _ = writeln!(text, "  {}", tr!(words, "comparison-more", more = to_u64(all - MAX_LISTED)));
     }
 }
 

@@ -1,6 +1,6 @@
 //! Renders a table with a row for each constituency of a contest, or each region of a Senate election.
 
-use saylau_i18n::{Values, Words, numbers, wording};
+use saylau_i18n::{Values, Words, key, numbers, tr, wording};
 use saylau_record::record::Record;
 use saylau_tally::count::Account;
 use saylau_tally::election::{Constituency, Contest, ContestKind};
@@ -38,7 +38,7 @@ pub(super) fn lines(
             })
             .collect();
         let waiting =
-            (!waiting.is_empty()).then(|| format!("  {}: {}", words.plain("section-waiting"), waiting.join(", ")));
+            (!waiting.is_empty()).then(|| format!("  {}: {}", tr!(words, "section-waiting"), waiting.join(", ")));
         return Some(title).filter(|title| !title.is_empty()).into_iter().chain(counted).chain(waiting).collect();
     }
     let row = |determination: &Determination| {
@@ -56,13 +56,16 @@ pub(super) fn lines(
         [format!("  {}", name.unwrap_or_default())].into_iter().chain(figures).chain([outcome]).collect()
     };
     let mut rows: Vec<Vec<String>> = result.determinations.iter().map(row).collect();
-    let voters = if contest.kind == ContestKind::Senate { "text-electors" } else { "text-voters" };
+    let voters = if contest.kind == ContestKind::Senate { key!("text-electors") } else { key!("text-voters") };
     let heading = |(key, column): (&str, usize)| {
         if rows.iter().any(|row| !row[column].is_empty()) { words.plain(key) } else { String::new() }
     };
     let has_merged = Abstentions::new(&record.mappings, &contest.id) == Abstentions::AmongInvalid;
-    let spoilt = if has_merged { "text-spoilt-or-abstained" } else { "text-spoilt" };
-    let headings = [voters, "text-ballots", "text-abstained", spoilt, "text-turnout"].into_iter().zip(1..).map(heading);
+    let spoilt = if has_merged { key!("text-spoilt-or-abstained") } else { key!("text-spoilt") };
+    let headings = [voters, key!("text-ballots"), key!("text-abstained"), spoilt, key!("text-turnout")]
+        .into_iter()
+        .zip(1..)
+        .map(heading);
     let fits = rows.iter().any(|row| row[0].chars().count() + 2 >= title.chars().count());
     let (above, corner) = if fits { (String::new(), title) } else { (title, String::new()) };
     let head: Vec<String> = [corner].into_iter().chain(headings).collect();
@@ -73,7 +76,7 @@ pub(super) fn lines(
         .iter()
         .find_map(|determination| contest::required_share(contest, determination, false, words));
     let needed = share.filter(|_| !contest.is_of_lists());
-    let needed = needed.map(|share| words.say("text-each-needed", &Values::default().text("bar", share)));
+    let needed = needed.map(|share| tr!(words, "text-each-needed", bar = share));
     [above].into_iter().chain(table::lines(&rows, &columns)).chain(needed).filter(|line| !line.is_empty()).collect()
 }
 
@@ -96,20 +99,23 @@ fn short_outcome(round: &Round, paper: &Constituency, words: &Words) -> Option<S
         }
         Outcome::Elected { elected } if elected.len() == 1 => {
             let values = Values::default().text("option", names.option(&elected[0]));
-            (words.say("text-elected", &values.number("votes", round.votes(&elected[0])?, words)), round.votes_needed())
+            (
+                words.say(key!("text-elected"), &values.number("votes", round.votes(&elected[0])?, words)),
+                round.votes_needed(),
+            )
         }
         Outcome::Runoff { between } => {
             let options = between.iter().map(with_votes).collect::<Option<Vec<_>>>()?.join(", ");
-            (words.say("text-runoff", &Values::default().text("options", options)), round.votes_needed())
+            (tr!(words, "text-runoff", options), round.votes_needed())
         }
         Outcome::NotValid => {
             let missed = determination.steps.last().filter(|step| step.key == "quorum-missed")?.comparison?;
-            (words.plain("text-no-quorum"), missed.bar.least(missed.whole))
+            (tr!(words, "text-no-quorum"), missed.bar.least(missed.whole))
         }
         _ => return None,
     };
     Some(match least {
-        Some(least) => words.say("text-needed", &Values::default().text("said", summary).number("least", least, words)),
+        Some(least) => tr!(words, "text-needed", said = summary, least),
         None => summary,
     })
 }

@@ -5,7 +5,7 @@ use saylau_parliament::eligibility::{Check, Examination, Right, Verdict};
 use saylau_tally::text::Language;
 
 use saylau_i18n::citation::cited;
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Values, Words, tr};
 use saylau_i18n::{numbers, wording};
 use saylau_parliament::answers::put;
 use saylau_record::cell::defuse;
@@ -27,7 +27,7 @@ pub fn render_eligibility(candidates: &[Examined], right: Right, on: Date, langu
             put(&mut text, &format!("  - {}", cited(&check.step, &words)));
         }
         for flag in &examination.flags {
-            put(&mut text, &format!("  ! {}: {}", words.plain("calendar-note"), cited(flag, &words)));
+            put(&mut text, &format!("  ! {}: {}", tr!(words, "calendar-note"), cited(flag, &words)));
         }
     }
     put(&mut text, &format!("\n{}", summary(candidates, right, &words)));

@@ -1,6 +1,6 @@
 //! Renders each list's votes and seats, summed over all constituencies.
 
-use saylau_i18n::{Words, numbers, tr};
+use saylau_i18n::{Words, key, numbers, tr};
 use saylau_record::record::Record;
 
 use crate::terminal::table::{self, Align};
@@ -28,8 +28,9 @@ pub(super) fn lines(record: &Record, all: bool, words: &Words) -> Option<Vec<Str
         let seats = if total.seats > 0 { numbers::whole(total.seats, language) } else { String::new() };
         vec![format!("  {}", total.name), numbers::whole(total.votes, language), share, seats]
     };
-    let head =
-        [String::new()].into_iter().chain(["column-votes", "column-share", "column-seats"].map(|key| words.plain(key)));
+    let head = [String::new()]
+        .into_iter()
+        .chain([key!("column-votes"), key!("column-share"), key!("column-seats")].map(|key| words.plain(key)));
     let rows: Vec<Vec<String>> = [head.collect()].into_iter().chain(totals.iter().map(row)).collect();
     let mut lines = table::lines(&rows, &[Align::Left, Align::Right, Align::Right, Align::Right]);
     lines.push(base_line);

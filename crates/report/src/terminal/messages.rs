@@ -5,11 +5,12 @@ use std::path::Path;
 use saylau_tally::election::Election;
 use saylau_tally::finding::{Acceptance, Finding};
 use saylau_tally::outcome::{Outcome, QuestionKind};
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language};
 
 use crate::findings_csv;
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Values, Words, key};
 use saylau_record::certification::Certification;
 
 /// A finding with its translated message.
@@ -35,7 +36,7 @@ impl FindingMessage<'_> {
         let Some(station) = self.finding.station.as_ref().filter(|station| Some(station.as_str()) != file) else {
             return self.message.clone();
         };
-        let at = Words::of(language).say("at-station", &Values::default().text("station", station.as_str()));
+        let at = Words::of(language).say(key!("at-station"), &Values::default().text("station", station.as_str()));
         if self.message.to_lowercase().contains(&at.to_lowercase()) {
             return self.message.clone();
         }
@@ -79,7 +80,7 @@ pub fn finding_messages<'a>(
             message(finding, accepted, election, &words)
         })
         .collect();
-    messages.sort_by(|a, b| {
+    messages.compact_sort_by(|a, b| {
         let key = |finding: &'a Finding| (std::cmp::Reverse(finding.severity), &finding.code, &finding.place);
         key(a.finding).cmp(&key(b.finding))
     });
@@ -109,7 +110,11 @@ pub fn open_questions(certification: &Certification, language: Language) -> Vec<
         for determination in &result.determinations {
             let Outcome::Unresolved { question } = &determination.outcome else { continue };
             let names = Names::new(certification.election, &result.contest, &determination.constituency, &words);
-            let help = if question.kind == QuestionKind::MissingFigure { "refusal-figure" } else { "refusal-decide" };
+            let help = if question.kind == QuestionKind::MissingFigure {
+                key!("refusal-figure")
+            } else {
+                key!("refusal-decide")
+            };
             questions.push(OpenQuestion {
                 contest: result.contest.clone(),
                 constituency: determination.constituency.clone(),

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, citation};
+use saylau_i18n::{Values, Words, citation, key, tr};
 use saylau_record::record::Record;
 use saylau_record::state::State;
 use saylau_tally::finding::{Code, Finding, Severity};
@@ -36,8 +36,8 @@ pub(super) fn rows(record: &Record, state: &State, headline: &[String], origin: 
 
     let mut rows = Rows::default();
     rows.push(&label, law);
-    rows.push(&words.plain("text-assumed"), assumed);
-    rows.push(&words.plain("row-checks"), check_lines(record, origin, words));
+    rows.push(&tr!(words, "text-assumed"), assumed);
+    rows.push(&tr!(words, "row-checks"), check_lines(record, origin, words));
     rows
 }
 
@@ -47,7 +47,7 @@ fn listed_findings(record: &Record) -> impl Iterator<Item = &Finding> {
 
 /// Returns lines that describe what the checks found and what was not checked.
 fn check_lines(record: &Record, origin: Origin, words: &Words) -> Vec<String> {
-    let found = findings_summary(record, words).unwrap_or_else(|| words.plain("checks-passed"));
+    let found = findings_summary(record, words).unwrap_or_else(|| tr!(words, "checks-passed"));
     let mut lines = match suggest_checks(record, words).filter(|_| origin == Origin::Files) {
         Some(advice) => vec![format!("{found} {advice}")],
         None => vec![found, assumptions::describe_checks(record, origin != Origin::Files, words)],
@@ -56,9 +56,7 @@ fn check_lines(record: &Record, origin: Origin, words: &Words) -> Vec<String> {
     let notes = counts
         .filter(|count| count.severity == Severity::Note && !assumptions::are_all_shown(&count.code, count.found));
     let notes: Vec<String> = notes.map(|count| words.heading(&format!("finding-{}", count.code))).collect();
-    lines.extend(
-        (!notes.is_empty()).then(|| words.say("text-notes", &Values::default().text("notes", notes.join("; ")))),
-    );
+    lines.extend((!notes.is_empty()).then(|| tr!(words, "text-notes", notes = notes.join("; "))));
     lines.extend(status::coverage_note(record, words));
     lines
 }
@@ -70,9 +68,9 @@ fn suggest_checks(record: &Record, words: &Words) -> Option<String> {
     let has_parts = !record.parts.figures.is_empty();
     let key = match (basis.text("ballot_paper")?, basis.text("ballots")?) {
         _ if has_parts || basis.text("columns")? == "described" => return None,
-        ("as-found", "not-reconciled") => "checks-add-both",
-        ("as-found", "reconciled") => "checks-add-candidates",
-        (_, "not-reconciled") => "checks-add-expect",
+        ("as-found", "not-reconciled") => key!("checks-add-both"),
+        ("as-found", "reconciled") => key!("checks-add-candidates"),
+        (_, "not-reconciled") => key!("checks-add-expect"),
         _ => return None,
     };
     Some(words.plain(key))
@@ -83,7 +81,7 @@ pub(super) fn flags(record: &Record, headline: &[String], all: bool, words: &Wor
     let mut lines = distinct_flags(record, headline, words);
     if let Some(more) = lines.len().checked_sub(MAX_FLAGS).filter(|more| *more > 1 && !all) {
         lines.truncate(MAX_FLAGS);
-        let more = words.say("text-more-doubts", &Values::default().number("more", more as u64, words));
+        let more = tr!(words, "text-more-doubts", more = more as u64);
         lines.push(format!("! {more}"));
     }
     lines
@@ -131,15 +129,15 @@ fn findings_summary(record: &Record, words: &Words) -> Option<String> {
     let blocking = blocking.saturating_sub(
         listed_findings(record).filter(|finding| finding.is_caused_by(listed_findings(record))).count() as u64,
     );
-    let accepted = describe("found-accepted", accepted).map_or_default(|accepted| format!(" ({accepted})"));
+    let accepted = describe(key!("found-accepted"), accepted).map_or_default(|accepted| format!(" ({accepted})"));
     let found = [
-        describe("found-blocking", blocking).map(|problems| problems + &accepted),
-        describe("found-warning", record.findings.of_severity(Severity::Warning).0),
+        describe(key!("found-blocking"), blocking).map(|problems| problems + &accepted),
+        describe(key!("found-warning"), record.findings.of_severity(Severity::Warning).0),
     ];
     let found: Vec<String> = found.into_iter().flatten().collect();
     let found =
-        (!found.is_empty()).then(|| words.say("text-findings", &Values::default().names("found", found, words)));
+        (!found.is_empty()).then(|| words.say(key!("text-findings"), &Values::default().names("found", found, words)));
     let rows = record.findings.rows_set_aside;
-    let rows = (rows > 0).then(|| words.say("text-rows-not-counted", &Values::default().number("rows", rows, words)));
+    let rows = (rows > 0).then(|| tr!(words, "text-rows-not-counted", rows));
     found.into_iter().chain(rows).reduce(|found, rows| format!("{found} {rows}"))
 }

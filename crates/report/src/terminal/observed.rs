@@ -1,7 +1,7 @@
 //! Renders the comparison with an observer's figures as text for a terminal.
 
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Values, Words, key, tr};
 use saylau_tally::text::{Id, Language, visible};
 
 use super::comparison::{MAX_LISTED, figure_line};
@@ -31,8 +31,8 @@ fn header_lines(observation: &Observation, words: &Words) -> Vec<String> {
         .number("differences", observation.differences.len() as u64, words)
         .number("figures", observation.figures_compared, words);
     vec![
-        words.say("observed-agree", &values),
-        words.say("observed-of", &values),
+        words.say(key!("observed-agree"), &values),
+        words.say(key!("observed-of"), &values),
         format!("SHA-256 {}", observation.record_sha256),
     ]
 }
@@ -40,14 +40,14 @@ fn header_lines(observation: &Observation, words: &Words) -> Vec<String> {
 fn difference_lines(observation: &Observation, words: &Words) -> Vec<String> {
     let election = &observation.record.election;
     let mut lines: Vec<String> =
-        observation.has_differences().then(|| words.plain("observed-differences")).into_iter().collect();
+        observation.has_differences().then(|| tr!(words, "observed-differences")).into_iter().collect();
     for group in observation
         .differences
         .chunk_by(|a, b| (&a.contest, &a.constituency, &a.station) == (&b.contest, &b.constituency, &b.station))
     {
         let Difference { contest, constituency, station, .. } = &group[0];
         let values = Values::default().text("place", place_name(election, contest, constituency, words));
-        lines.push(format!("  {}", words.say("comparison-station", &values.text("station", station.as_str()))));
+        lines.push(format!("  {}", words.say(key!("comparison-station"), &values.text("station", station.as_str()))));
         let names = Names::new(election, contest, constituency, words);
         for difference in group {
             let figure = ComparedFigure {
@@ -65,9 +65,9 @@ fn outcome_lines(observation: &Observation, words: &Words) -> Vec<String> {
     let election = &observation.record.election;
     let mut lines = vec![words.plain(match observation.changes_outcome {
         _ if observation.agrees() => return Vec::new(),
-        Some(true) => "observed-other-outcome",
-        Some(false) => "observed-same-outcome",
-        None => "observed-outcome-unknown",
+        Some(true) => key!("observed-other-outcome"),
+        Some(false) => key!("observed-same-outcome"),
+        None => key!("observed-outcome-unknown"),
     })];
     for change in &observation.outcomes {
         let names = Names::new(election, &change.contest, &change.constituency, words);
@@ -90,11 +90,11 @@ fn unmatched_lines(observation: &Observation, words: &Words) -> Vec<String> {
         observation.unknown_accounts.iter().map(|account| words.plain(&format!("account-{}", account.name())));
     let accounts: Vec<String> = accounts.collect();
     let lists: [(&str, Vec<&str>); 5] = [
-        ("observed-unknown-stations", observation.unknown_stations.iter().map(Id::as_str).collect()),
-        ("observed-ambiguous-stations", observation.ambiguous_stations.iter().map(Id::as_str).collect()),
-        ("observed-merged-stations", observation.merged_stations.iter().map(Id::as_str).collect()),
-        ("observed-unknown-names", observation.unknown_names.iter().map(String::as_str).collect()),
-        ("observed-unknown-accounts", accounts.iter().map(String::as_str).collect()),
+        (key!("observed-unknown-stations"), observation.unknown_stations.iter().map(Id::as_str).collect()),
+        (key!("observed-ambiguous-stations"), observation.ambiguous_stations.iter().map(Id::as_str).collect()),
+        (key!("observed-merged-stations"), observation.merged_stations.iter().map(Id::as_str).collect()),
+        (key!("observed-unknown-names"), observation.unknown_names.iter().map(String::as_str).collect()),
+        (key!("observed-unknown-accounts"), accounts.iter().map(String::as_str).collect()),
     ];
     lists.into_iter().filter(|(_, all)| !all.is_empty()).map(line).collect()
 }

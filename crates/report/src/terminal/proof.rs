@@ -5,8 +5,8 @@ use std::fmt::Write as _;
 use saylau_tally::text::Language;
 
 use crate::html;
-use saylau_i18n::numbers;
 use saylau_i18n::{Values, Words};
+use saylau_i18n::{numbers, tr};
 use saylau_record::error::Error;
 use saylau_record::proof::{At, Proof, Proved, Refusal};
 use saylau_record::record::Record;
@@ -32,12 +32,18 @@ pub fn render_proved(proof: &Proof, proved: &Proved, language: Language) -> Stri
         line(&words.plain(&format!("account-{}", account.name())), figure.sum);
     }
     let votes: Vec<String> = count.votes.iter().map(|votes| numbers::whole(*votes, language)).collect();
-    let _ = writeln!(text, "  {}: {}", words.plain("proof-votes"), votes.join("; "));
-    let values = Values::default()
-        .text("root", &proved.root)
-        .text("contest", proof.subject.contest().to_string())
-        .number("stations", proved.nation.stations, &words);
-    let _ = writeln!(text, "\n✓ {}", words.say("proof-holds", &values));
+    let _ = writeln!(text, "  {}: {}", tr!(words, "proof-votes"), votes.join("; "));
+    let _ = writeln!(
+        text,
+        "\n✓ {}",
+        tr!(
+            words,
+            "proof-holds",
+            root = proved.root,
+            contest = proof.subject.contest().to_string(),
+            stations = proved.nation.stations
+        )
+    );
     text
 }
 
@@ -45,9 +51,9 @@ pub fn render_proved(proof: &Proof, proved: &Proved, language: Language) -> Stri
 pub fn render_disproved(refusal: &Refusal, language: Language) -> String {
     let words = Words::of(language);
     let at = |at: &At| match at {
-        At::Subject => words.plain("proof-at-subject"),
-        At::Step(number) => words.say("proof-at-step", &Values::default().text("number", number.to_string())),
-        At::End => words.plain("proof-at-end"),
+        At::Subject => tr!(words, "proof-at-subject"),
+        At::Step(number) => tr!(words, "proof-at-step", number = number.to_string()),
+        At::End => tr!(words, "proof-at-end"),
     };
     let values = Values::default();
     let values = match refusal {
@@ -68,5 +74,5 @@ pub fn render_disproved(refusal: &Refusal, language: Language) -> String {
         Refusal::OtherRoot { stated, trusted } => values.text("stated", stated).text("trusted", trusted),
         Refusal::NoContest(contest) => values.text("contest", contest.to_string()),
     };
-    format!("✗ {}\n  {}\n", words.plain("proof-refused"), words.say(&format!("proof-{}", refusal.code()), &values))
+    format!("✗ {}\n  {}\n", tr!(words, "proof-refused"), words.say(&format!("proof-{}", refusal.code()), &values))
 }

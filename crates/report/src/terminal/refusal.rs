@@ -5,13 +5,14 @@ use std::fmt::Write as _;
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::{Outcome, Question, QuestionKind, Step};
 use saylau_tally::relations;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language};
 
 use crate::findings_csv;
 use crate::terminal::messages::{FindingMessage, message};
 use crate::view::{outstanding, titles};
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Values, Words, key, tr};
 use saylau_record::certification::Certification;
 
 /// The number of findings printed in full. The rest are counted by code.
@@ -107,16 +108,23 @@ impl Refusal<'_> {
         let reading_warnings = self.certification.findings.iter().filter(|finding| {
             self.is_drafted && finding.severity == Severity::Warning && finding.code == Code::ReadingAssumed
         });
-        write_by_code(&mut text, reading_warnings.collect(), self.certification, words, self.picture, "refusal-all");
+        write_by_code(
+            &mut text,
+            reading_warnings.collect(),
+            self.certification,
+            words,
+            self.picture,
+            key!("refusal-all"),
+        );
         write_findings(&mut text, self.certification, words, self.picture);
         self.write_questions(&mut text, words);
         if !self.reading.is_empty() {
             let _ = writeln!(text, "{}\n", self.reading.join("\n"));
         }
-        text += &words.plain("refusal");
+        text += &tr!(words, "refusal");
         text += &self.findings_advice(words).map_or_else(|| "\n".to_owned(), |advice| format!(" {advice}"));
         text.extend(self.next.map(|next| format!("{next}\n")));
-        text + &words.plain("refusal-provisional") + "\n"
+        text + &tr!(words, "refusal-provisional") + "\n"
     }
 
     /// Returns advice on the unresolved findings, ending with a newline.
@@ -125,23 +133,22 @@ impl Refusal<'_> {
         let open: Vec<&Finding> = certification.open_causes().collect();
         if open.is_empty() {
             let values = Values::default().number("stations", to_u64(certification.missing_stations()), words);
-            return (certification.missing_stations() > 0).then(|| words.say("refusal-missing", &values) + "\n");
+            return (certification.missing_stations() > 0).then(|| words.say(key!("refusal-missing"), &values) + "\n");
         }
         let Some(first) = open.iter().filter(|finding| !finding.lacks_figures()).min_by(|a, b| cmp_findings(a, b))
         else {
-            return Some(words.plain("refusal-correct") + "\n");
+            return Some(tr!(words, "refusal-correct") + "\n");
         };
         if self.is_drafted {
-            return Some(words.plain("refusal-again") + "\n");
+            return Some(tr!(words, "refusal-again") + "\n");
         }
-        let mut text =
-            format!("{}\n    [[acceptance]]\n    code = \"{}\"\n", words.plain("refusal-accept"), first.code);
+        let mut text = format!("{}\n    [[acceptance]]\n    code = \"{}\"\n", tr!(words, "refusal-accept"), first.code);
         if let Some(contest) = &first.contest {
             let _ = writeln!(text, "    contest = {}", toml_string(contest.as_str()));
         }
         if let Some(station) = &first.station {
             let others = open.iter().filter(|other| other.code == first.code).count() > 1;
-            let all = if others { format!("  # {}", words.plain("refusal-accept-all")) } else { String::new() };
+            let all = if others { format!("  # {}", tr!(words, "refusal-accept-all")) } else { String::new() };
             let _ = writeln!(text, "    station = {}{all}", toml_string(station.as_str()));
         }
         Some(text + "    author = \"…\"\n    date = …\n    reason = \"…\"\n")
@@ -172,11 +179,11 @@ impl Refusal<'_> {
                 let lacks_order =
                     determination.steps.last().is_some_and(|step| !wording::unregistered(step, &names).is_empty());
                 if self.certification.open_findings().any(concerns) {
-                    let _ = writeln!(text, "{}", words.plain("refusal-findings-first"));
+                    let _ = writeln!(text, "{}", tr!(words, "refusal-findings-first"));
                 } else if self.is_drafted && has_cli_option(question) {
                     // The answer is suggested by `next`, or by the library's open question.
                 } else if lacks_order && question.kind == QuestionKind::Seat {
-                    let _ = writeln!(text, "{}", words.plain("refusal-registered"));
+                    let _ = writeln!(text, "{}", tr!(words, "refusal-registered"));
                 } else {
                     let by_lot = wording::allows_lot(question, &determination.steps);
                     write_answer(text, (&contest.id, &determination.constituency), question, by_lot, words);
@@ -196,10 +203,10 @@ fn has_cli_option(question: &Question) -> bool {
 /// Writes the unresolved findings with their locations.
 fn write_findings(text: &mut String, certification: &Certification, words: &Words, render_snippet: SnippetRenderer) {
     let open: Vec<&Finding> = certification.open_causes().collect();
-    let by_code = write_by_code(text, open, certification, words, render_snippet, "refusal-all");
+    let by_code = write_by_code(text, open, certification, words, render_snippet, key!("refusal-all"));
     for group in &by_code {
         if affects_most_stations(certification, group) {
-            let _ = writeln!(text, "{}", words.say("refusal-most", &Values::default().text("code", &group[0].code)));
+            let _ = writeln!(text, "{}", tr!(words, "refusal-most", code = &group[0].code));
         }
     }
     if !text.is_empty() && !text.ends_with("\n\n") {
@@ -216,7 +223,7 @@ pub fn render_warnings(certification: &Certification, language: Language, render
         return String::new();
     }
     let mut text = String::new();
-    write_by_code(&mut text, warnings, certification, &words, render_snippet, "warnings-all");
+    write_by_code(&mut text, warnings, certification, &words, render_snippet, key!("warnings-all"));
     format!("{}\n\n", text.trim_end())
 }
 
@@ -238,7 +245,7 @@ fn write_by_code<'f>(
     render_snippet: SnippetRenderer,
     all: &str,
 ) -> Vec<Vec<&'f Finding>> {
-    open.sort_by(|a, b| cmp_findings(a, b));
+    open.compact_sort_by(|a, b| cmp_findings(a, b));
     let by_code: Vec<Vec<&Finding>> = open.chunk_by(|a, b| a.code == b.code).map(<[_]>::to_vec).collect();
     let to_list = |group: &Vec<&Finding>| {
         let is_outstanding = OUTSTANDING.iter().any(|code| group[0].code == *code);
@@ -255,8 +262,11 @@ fn write_by_code<'f>(
             continue;
         }
         let place = finding.place.as_ref().map_or_default(|place| format!("{}: ", findings_csv::format_place(place)));
-        let severity =
-            words.plain(if finding.severity == Severity::Blocking { "severity-error" } else { "severity-warning" });
+        let severity = words.plain(if finding.severity == Severity::Blocking {
+            key!("severity-error")
+        } else {
+            key!("severity-warning")
+        });
         let code = finding.check().unwrap_or(&finding.code);
         let _ = writeln!(text, "{severity}[{code}]: {place}{}", message.with_station(words.language()));
         if first_of_code && !message.help.is_empty() {
@@ -266,8 +276,8 @@ fn write_by_code<'f>(
     let rest: Vec<&[&Finding]> =
         by_code.iter().zip(&shares).map(|(group, share)| &group[*share..]).filter(|rest| !rest.is_empty()).collect();
     for group in &rest {
-        let values = Values::default().number("findings", to_u64(group.len()), words).text("code", &group[0].code);
-        let _ = writeln!(text, "  {}", words.say("refusal-more", &values));
+        let _ =
+            writeln!(text, "  {}", tr!(words, "refusal-more", findings = to_u64(group.len()), code = &group[0].code));
     }
     if !rest.is_empty() {
         let _ = writeln!(text, "{}", words.plain(all));
@@ -295,7 +305,7 @@ fn write_answer(
     if question.kind == QuestionKind::MissingFigure {
         let missing = question.among.first().map(Id::as_str);
         let key = missing.map(|missing| format!("refusal-figure-{missing}")).filter(|key| words.has(key));
-        let _ = writeln!(text, "{}", words.plain(key.as_deref().unwrap_or("refusal-figure")));
+        let _ = writeln!(text, "{}", words.plain(key.as_deref().unwrap_or(key!("refusal-figure"))));
         match missing {
             Some("regions") => {
                 let _ = writeln!(text, "    announced_regions = {{ with_majority = …, of = …, source = \"…\" }}");
@@ -309,13 +319,13 @@ fn write_answer(
     }
     let name = question.kind.name();
     let among: Vec<_> = question.among.iter().map(|id| toml_string(id.as_str())).collect();
-    let _ = writeln!(text, "{}", words.plain("refusal-decide"));
+    let _ = writeln!(text, "{}", tr!(words, "refusal-decide"));
     let _ = writeln!(text, "    [[decision]]\n    contest = {}", toml_string(contest.as_str()));
     let _ = writeln!(text, "    constituency = {}", toml_string(constituency.as_str()));
     let _ = writeln!(text, "    question = \"{name}\"\n    among = [{}]", among.join(", "));
     let values = Values::default().number("choose", question.choose, words);
     let dots = (0..question.choose.max(1)).map(|_| "\"…\"").collect::<Vec<_>>().join(", ");
-    let _ = writeln!(text, "    chosen = [{dots}]  # {}", words.say("refusal-chosen", &values));
+    let _ = writeln!(text, "    chosen = [{dots}]  # {}", words.say(key!("refusal-chosen"), &values));
     let by = if by_lot { "\"lot\"  # lot | ruling" } else { "\"ruling\"" };
     let _ = writeln!(text, "    by = {by}\n    author = \"…\"\n    date = …");
 }

@@ -10,7 +10,7 @@ use crate::terminal::audit::render_audit;
 use crate::terminal::summary::who_won;
 use crate::view::commission::signs_by_hand;
 use crate::view::{rounds, titles};
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Values, Words, key, tr};
 use saylau_record::known::Backing;
 use saylau_record::signatures::{FOLDER, Signatures, Standing};
 use saylau_record::signers::{commission_sha256, fingerprint_of};
@@ -21,17 +21,16 @@ pub fn render_to_sign(to_sign: &ToSign, language: Language) -> String {
     let words = Words::of(language);
     let record = to_sign.record();
     if let Some(audit) = to_sign.audit() {
-        let text = format!("{}\n{}", words.plain("signatures-to-sign"), render_audit(record, audit, language));
+        let text = format!("{}\n{}", tr!(words, "signatures-to-sign"), render_audit(record, audit, language));
         return text + &format_digest(to_sign, &words);
     }
     let (title, days) = (titles::election(&record.election, &words), rounds::format_dates(record, &words));
-    let mut text = format!("{}\n  {title}, {days}\n", words.plain("signatures-to-sign"));
+    let mut text = format!("{}\n  {title}, {days}\n", tr!(words, "signatures-to-sign"));
     if record.provisional {
-        let _ = writeln!(text, "  {}", words.plain("standing-provisional"));
+        let _ = writeln!(text, "  {}", tr!(words, "standing-provisional"));
     }
     if record.is_what_if() {
-        let edition = Values::default().text("name", &record.edition.name);
-        let _ = writeln!(text, "  {}", words.say("standing-what-if", &edition));
+        let _ = writeln!(text, "  {}", tr!(words, "standing-what-if", name = record.edition.name));
     }
     for line in who_won(record, &words) {
         let _ = writeln!(text, "  {line}");
@@ -43,7 +42,7 @@ pub fn render_to_sign(to_sign: &ToSign, language: Language) -> String {
 fn format_digest(to_sign: &ToSign, words: &Words) -> String {
     let (file, sha256) = (to_sign.file(), to_sign.sha256());
     let groups: Vec<&str> = (0..sha256.len()).step_by(4).filter_map(|at| sha256.get(at..at + 4)).collect();
-    format!("  SHA-256 {file}  {sha256}\n  {}  {}\n", words.plain("signatures-aloud"), groups.join(" "))
+    format!("  SHA-256 {file}  {sha256}\n  {}  {}\n", tr!(words, "signatures-aloud"), groups.join(" "))
 }
 
 /// Renders the new signatures and the list of everyone who has signed.
@@ -52,7 +51,7 @@ pub fn render_signed(signed: &Signed, language: Language) -> String {
     let mut text = String::new();
     for (member, file) in &signed.by {
         let opinion = file.extension().is_some_and(|extension| extension == "txt");
-        let key = if opinion { "signatures-dissent-written" } else { "signatures-written" };
+        let key = if opinion { key!("signatures-dissent-written") } else { key!("signatures-written") };
         let values = Values::default().text("name", member.name.get(language)).text("role", role_name(member, &words));
         let _ = writeln!(text, "{} {}", words.say(key, &values), file.display());
     }
@@ -66,7 +65,7 @@ pub fn render_commission(commission: &Commission, language: Language) -> String 
     let words = Words::of(language);
     let mut text = format!("{}\n", commission.name.get(language));
     for member in &commission.members {
-        let key = fingerprint_of(member).unwrap_or_else(|| words.plain("commission-no-key"));
+        let key = fingerprint_of(member).unwrap_or_else(|| tr!(words, "commission-no-key"));
         let _ = writeln!(text, "  {}, {}: {key}", member.name.get(language), role_name(member, &words));
     }
     write_digest(&mut text, commission);
@@ -84,10 +83,10 @@ fn write_digest(text: &mut String, commission: &Commission) {
 pub(crate) fn sufficiency_text(signatures: &Signatures, backing: Option<Backing>, words: &Words) -> String {
     let claimed = signatures.backing();
     let (key, Some(counted)) = (match backing {
-        None if signatures.commission.as_ref().is_some_and(signs_by_hand) => ("commission-by-hand", claimed),
-        None => ("signatures-claimed", claimed),
-        Some(backing) if backing.suffices() => ("signatures-enough", Some(backing)),
-        Some(backing) => ("signatures-short", Some(backing)),
+        None if signatures.commission.as_ref().is_some_and(signs_by_hand) => (key!("commission-by-hand"), claimed),
+        None => (key!("signatures-claimed"), claimed),
+        Some(backing) if backing.suffices() => (key!("signatures-enough"), Some(backing)),
+        Some(backing) => (key!("signatures-short"), Some(backing)),
     }) else {
         return String::new();
     };
@@ -107,11 +106,11 @@ pub(crate) fn write_signatures(text: &mut String, signatures: &Signatures, words
     let language = words.language();
     match &signatures.commission {
         None => {
-            let _ = writeln!(text, "{}", words.plain("signatures-no-commission"));
+            let _ = writeln!(text, "{}", tr!(words, "signatures-no-commission"));
         }
         Some(commission) => {
             let name = Values::default().text("commission", commission.name.get(language));
-            let _ = writeln!(text, "{}", words.say("signatures-of", &name));
+            let _ = writeln!(text, "{}", words.say(key!("signatures-of"), &name));
             for member in &commission.members {
                 let (mark, standing) = member_status(signatures, member);
                 let (name, role) = (member.name.get(language), role_name(member, words));
@@ -134,11 +133,11 @@ pub(crate) fn role_name(member: &Member, words: &Words) -> String {
 
 fn member_status(signatures: &Signatures, member: &Member) -> (char, &'static str) {
     if signatures.signed().contains(&member) {
-        ('✓', "signatures-signed")
+        ('✓', key!("signatures-signed"))
     } else if member.key.is_some() {
-        ('–', "signatures-not-signed")
+        ('–', key!("signatures-not-signed"))
     } else {
-        ('·', "commission-no-key")
+        ('·', key!("commission-no-key"))
     }
 }
 
@@ -152,17 +151,17 @@ fn describe_file(file: &str, standing: &Standing, commission: Option<&Commission
     let by_key = |key: &String| Values::default().text("key", key);
     Some(match standing {
         Standing::Counts(_) | Standing::Allowed => return None,
-        Standing::Repeated(id) => words.say("signatures-repeated", &named(id)),
-        Standing::Foreign(key) => words.say("signatures-foreign", &by_key(key)),
-        Standing::Dissent(id) => words.say("signatures-dissent", &named(id)),
-        Standing::ForeignDissent(key) => words.say("signatures-foreign-dissent", &by_key(key)),
+        Standing::Repeated(id) => words.say(key!("signatures-repeated"), &named(id)),
+        Standing::Foreign(key) => words.say(key!("signatures-foreign"), &by_key(key)),
+        Standing::Dissent(id) => words.say(key!("signatures-dissent"), &named(id)),
+        Standing::ForeignDissent(key) => words.say(key!("signatures-foreign-dissent"), &by_key(key)),
         Standing::Wrong(wrong) => {
             let (expected, found) = wrong.in_words(file);
-            words.say(
+            tr!(
+                words,
                 "signatures-wrong",
-                &Values::default()
-                    .text("expected", expected.get(words.language()))
-                    .text("found", found.get(words.language())),
+                expected = expected.get(words.language()),
+                found = found.get(words.language())
             )
         }
     })

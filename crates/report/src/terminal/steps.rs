@@ -1,7 +1,7 @@
 //! Renders the steps from the votes to each outcome, with citations, arithmetic and margins.
 
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Words, citation};
+use saylau_i18n::{Words, citation, tr};
 use saylau_record::record::Record;
 
 use crate::terminal::votes::{self, Round};
@@ -21,12 +21,12 @@ pub(super) fn paragraphs(record: &Record, words: &Words) -> Vec<Vec<String>> {
             decided.filter(|determination| record.progress_in(&contest.id, &determination.constituency).is_none())
         {
             let place = titles::place(&record.election, contest, &determination.constituency, words);
-            let mut lines = vec![if is_single { words.plain("section-how") } else { place }];
+            let mut lines = vec![if is_single { tr!(words, "section-how") } else { place }];
             if contest::is_in_constituencies(&record.election, contest) {
                 lines.extend(votes::lines(Round::new(record, contest, determination, words).as_slice(), false, true));
             }
             if let Some(ranked) = Ranked::new(record, contest, determination, words) {
-                let story = ranked.story.into_iter().chain([words.plain("ranked-no-margin")]);
+                let story = ranked.story.into_iter().chain([tr!(words, "ranked-no-margin")]);
                 lines.extend(story.map(|round| format!("  {round}")));
             }
             let names = Names::new(&record.election, &contest.id, &determination.constituency, words).short();
@@ -51,6 +51,6 @@ pub(super) fn paragraphs(record: &Record, words: &Words) -> Vec<Vec<String>> {
     let margins = nearest.iter().map(closeness::MarginView::line).chain(closeness::unavailable_note(record, words));
     let margins: Vec<String> = margins.map(|line| format!("  {line}")).collect();
     paragraphs
-        .extend((!margins.is_empty()).then(|| [words.plain("section-close")].into_iter().chain(margins).collect()));
+        .extend((!margins.is_empty()).then(|| [tr!(words, "section-close")].into_iter().chain(margins).collect()));
     paragraphs
 }

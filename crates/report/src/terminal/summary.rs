@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use saylau_i18n::{Values, Words, numbers};
+use saylau_i18n::{Values, Words, key, numbers, tr};
 use saylau_record::record::Record;
 use saylau_record::signatures::Signatures;
 use saylau_record::state::State;
@@ -78,18 +78,18 @@ impl Summary {
         let state = State::of(record, signatures);
         let label = match (&state, law::edition_in_force(record)) {
             (State::OtherEdition { edition }, Some(day)) => {
-                words.say("state-other-edition-than", &Values::default().text("name", edition).text("day", day))
+                tr!(words, "state-other-edition-than", name = edition, day)
             }
             _ => status::label(record, &state, words),
         };
         let rows = notes::rows(record, &state, &headline, origin, words);
         // Always label a partial count, so that even the shortest output cannot be mistaken for the final result.
-        if !state.is_final() && origin != Origin::Record && headline[0] != words.plain("headline-open") {
+        if !state.is_final() && origin != Origin::Record && headline[0] != tr!(words, "headline-open") {
             headline.push(format!("{label}."));
         }
         let signing = match state {
             State::OwnRule if record.commission.is_none() => Some(label.to_lowercase()),
-            State::OwnRule | State::Counted => Some(words.plain("report-unsigned")),
+            State::OwnRule | State::Counted => Some(tr!(words, "report-unsigned")),
             _ => state.is_final().then(|| label.to_lowercase()),
         };
         Self {
@@ -115,9 +115,9 @@ impl Summary {
                 counts.map(|(item, count)| (stated_ballots(record, item, &count), count.votes[0])).collect();
             let ballots: BTreeSet<_> = amounts.iter().map(|(ballots, _)| *ballots).collect();
             let (key, number) = match amounts.first()? {
-                (Some(cast), _) if ballots.len() == 1 => ("read-ballots", *cast),
-                (None, votes) if contests.len() == 1 => ("read-votes", *votes),
-                _ => ("read-contests", contests.len() as u64),
+                (Some(cast), _) if ballots.len() == 1 => (key!("read-ballots"), *cast),
+                (None, votes) if contests.len() == 1 => (key!("read-votes"), *votes),
+                _ => (key!("read-contests"), contests.len() as u64),
             };
             Some(words.say(key, &Values::default().number("number", number, words)))
         };
@@ -127,11 +127,11 @@ impl Summary {
         // If contests have different numbers of stations, they may overlap, so the total is unknown.
         if let Some(&places) = places.first().filter(|least| places.len() == 1 && **least > 1) {
             let values = Values::default().text("counted", counted).number("places", places, words);
-            counted = words.say(if are_stations { "read-stations" } else { "read-places" }, &values);
+            counted = words.say(if are_stations { key!("read-stations") } else { key!("read-places") }, &values);
         }
         match amount(&second) {
             Some(runoff) => {
-                words.say("read-runoff", &Values::default().text("counted", counted).text("runoff", runoff))
+                tr!(words, "read-runoff", counted, runoff)
             }
             None => counted,
         }
@@ -182,7 +182,7 @@ fn seats_table(record: &Record, chamber: &Chamber, all: bool, words: &Words) -> 
     };
     let rows: Vec<_> = chamber.rows().map(row).collect();
     let lines = table::lines(&rows, &[Align::Left, Align::Right, Align::Left]);
-    Some([words.plain("column-seats")].into_iter().chain(lines).collect())
+    Some([tr!(words, "column-seats")].into_iter().chain(lines).collect())
 }
 
 /// Returns a table for each contest. The runoff of a single ballot paper shares the table of its first round.

@@ -9,7 +9,7 @@ use saylau_tally::text::{Language, visible};
 use crate::terminal::signatures;
 use crate::verify::{Check, CheckKind, Status, Verification};
 use crate::view::titles;
-use saylau_i18n::{Values, Words, numbers};
+use saylau_i18n::{Values, Words, key, numbers, tr};
 
 /// Renders a verification: the verdict and any caveats, each failed check with its first difference, the outcome if all
 /// checks passed, and the signatures.
@@ -22,7 +22,7 @@ pub fn render_verification(verification: &Verification, language: Language) -> S
                 let _ = writeln!(
                     text,
                     "✗ {}: {}",
-                    words.plain("check-failed"),
+                    tr!(words, "check-failed"),
                     words.plain(&failure_key(check, verification))
                 );
             }
@@ -31,18 +31,24 @@ pub fn render_verification(verification: &Verification, language: Language) -> S
                 if verification.passed() && !matches!(check.kind, CheckKind::Inputs | CheckKind::Page) =>
             {
                 let what = words.plain(&format!("check-{}", check.kind.name()));
-                let _ = writeln!(text, "– {what}: {}", words.plain("check-not-checked"));
+                let _ = writeln!(text, "– {what}: {}", tr!(words, "check-not-checked"));
             }
             Status::Passed | Status::NotChecked => {}
         }
         if let Some(difference) = &check.difference {
             // The text comes from untrusted files and may contain terminal escape sequences.
             let sanitize = |message: &Message| visible(message.get(words.language())).into_owned();
-            let values = Values::default()
-                .text("place", sanitize(&difference.place()))
-                .text("expected", sanitize(&difference.expected))
-                .text("found", sanitize(&difference.found));
-            let _ = writeln!(text, "    {}", words.say("check-difference", &values));
+            let _ = writeln!(
+                text,
+                "    {}",
+                tr!(
+                    words,
+                    "check-difference",
+                    place = sanitize(&difference.place()),
+                    expected = sanitize(&difference.expected),
+                    found = sanitize(&difference.found)
+                )
+            );
         }
     }
     text.push('\n');
@@ -77,38 +83,37 @@ fn verdict(verification: &Verification, words: &Words) -> Vec<String> {
     let values = Values::default().number("failed", number(failed), words);
     let is_audit = verification.record_file == FILE;
     let verdict = match (failed, skipped.len()) {
-        (0, _) if is_audit => "audit-holds",
-        _ if is_audit => "audit-fails",
-        (0, 0) if verification.counts_copy => "verdict-from-copy",
-        (0, 0) if other_release.is_some() => "verdict-same-figures",
-        (0, 0) => "verdict-passed",
-        (0, _) => "verdict-passed-in-part",
+        (0, _) if is_audit => key!("audit-holds"),
+        _ if is_audit => key!("audit-fails"),
+        (0, 0) if verification.counts_copy => key!("verdict-from-copy"),
+        (0, 0) if other_release.is_some() => key!("verdict-same-figures"),
+        (0, 0) => key!("verdict-passed"),
+        (0, _) => key!("verdict-passed-in-part"),
         (1, _)
             if verification
                 .first_failure()
                 .is_some_and(|check| failure_key(check, verification) == TOO_FEW_SIGNATURES) =>
         {
-            "verdict-too-few"
+            key!("verdict-too-few")
         }
-        _ => "verdict-failed",
+        _ => key!("verdict-failed"),
     };
     let mut first = vec![words.say(verdict, &values)];
-    first.extend(verification.provisional.then(|| words.plain("standing-provisional")));
-    let what_if = |edition| words.say("standing-what-if", &Values::default().text("name", visible(edition)));
+    first.extend(verification.provisional.then(|| tr!(words, "standing-provisional")));
+    let what_if = |edition| tr!(words, "standing-what-if", name = visible(edition));
     first.extend(verification.other_edition.as_deref().map(what_if));
     if !verification.own_rules.is_empty() {
         let contests: Vec<&str> = verification.own_rules.iter().map(|title| title.get(words.language())).collect();
-        first.push(words.say("standing-own-rule", &Values::default().text("contests", contests.join("; "))));
+        first.push(tr!(words, "standing-own-rule", contests = contests.join("; ")));
     }
     let program = other_release.filter(|_| failed == 0 && !pages.is_empty());
-    let page =
-        program.map(|program| words.say("standing-page-not-compared", &Values::default().text("program", program)));
-    let replaces = |sha256: &String| words.say("standing-replaces", &Values::default().text("sha256", sha256));
-    let copy = (verification.counts_copy && failed == 0).then(|| words.plain("standing-copy-not-compared"));
+    let page = program.map(|program| tr!(words, "standing-page-not-compared", program));
+    let replaces = |sha256: &String| tr!(words, "standing-replaces", sha256);
+    let copy = (verification.counts_copy && failed == 0).then(|| tr!(words, "standing-copy-not-compared"));
     [first.join(" ")].into_iter().chain(copy).chain(page).chain(verification.replaces.as_ref().map(replaces)).collect()
 }
 
-const TOO_FEW_SIGNATURES: &str = "failed-too-few";
+const TOO_FEW_SIGNATURES: &str = key!("failed-too-few");
 
 /// Returns the message key for a failed check. Too few signatures, or signatures by unknown keys, are reported
 /// differently from invalid ones.
@@ -117,9 +122,9 @@ fn failure_key(check: &Check, verification: &Verification) -> String {
     let is_required = check.difference.as_ref().is_some_and(|difference| difference.file == check.kind.name());
     match check.kind {
         CheckKind::Signatures if are_valid && verification.backing.is_some() => TOO_FEW_SIGNATURES.to_owned(),
-        CheckKind::Signatures if are_valid => "failed-commission".to_owned(),
+        CheckKind::Signatures if are_valid => key!("failed-commission").to_owned(),
         // A required check that could not run has its own name in place of a file name.
-        _ if is_required && check.kind != CheckKind::Signatures => "failed-not-made".to_owned(),
+        _ if is_required && check.kind != CheckKind::Signatures => key!("failed-not-made").to_owned(),
         kind => format!("failed-{}", kind.name()),
     }
 }

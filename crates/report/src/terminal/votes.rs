@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, numbers};
+use saylau_i18n::{Words, key, numbers, tr};
 use saylau_record::record::Record;
 use saylau_tally::count::{Account, Count};
 use saylau_tally::election::{Constituency, Contest, ContestKind};
@@ -144,9 +144,9 @@ impl<'r> Round<'r> {
                 if elected.contains(id)
                     && (elected.len() > 1 || !is_single || wording::is_won_by_lot(self.determination)) =>
             {
-                words.plain("mark-elected")
+                tr!(words, "mark-elected")
             }
-            Outcome::Runoff { between } if between.contains(id) && !is_single => words.plain("mark-runoff"),
+            Outcome::Runoff { between } if between.contains(id) && !is_single => tr!(words, "mark-runoff"),
             Outcome::Seats { .. } => self.seats(id).or_else(|| self.shortfall_note(id)).unwrap_or_default(),
             _ => String::new(),
         }
@@ -155,7 +155,7 @@ impl<'r> Round<'r> {
     /// Formats the seats of a list, or returns `None` if it won none.
     fn seats(&self, id: &Id) -> Option<String> {
         let list = self.lists.seats(id).filter(|list| list.seats > 0)?;
-        let seats = self.words.say("text-seats", &Values::default().number("seats", list.taken(), self.words));
+        let seats = tr!(self.words, "text-seats", seats = list.taken());
         Some(if list.vacant > 0 { format!("{seats}, {}", contest::vacancy_note(list, self.words)) } else { seats })
     }
 
@@ -163,7 +163,7 @@ impl<'r> Round<'r> {
     fn shortfall_note(&self, id: &Id) -> Option<String> {
         let comparison = self.lists.list_threshold(id)?;
         let shortfall = shortfall(comparison).filter(|votes| *votes <= comparison.whole / 100)?;
-        Some(self.words.say("mark-short", &Values::default().number("votes", shortfall, self.words)))
+        Some(tr!(self.words, "mark-short", votes = shortfall))
     }
 
     /// Returns the sentences below the table: the quorum, the votes needed and the base of the percentages.
@@ -173,18 +173,17 @@ impl<'r> Round<'r> {
             match self.votes_needed().zip(contest::required_share(self.contest, self.determination, true, words)) {
                 _ if !self.is_complete => None,
                 Some((least, share)) if has_other_round && self.contest.first_round().is_none() => {
-                    let values = Values::default().number("least", least, words).text("bar", share);
-                    Some(words.say("text-first-round-needed", &values))
+                    Some(tr!(words, "text-first-round-needed", least, bar = share))
                 }
                 _ => contest::describe_votes_needed(self.contest, self.determination, false, words)
-                    .map(|needed| words.say("sentence", &Values::default().text("text", needed))),
+                    .map(|needed| tr!(words, "sentence", text = needed)),
             };
         let base_is_ballots = base_is_all_ballots(self.determination);
         // "All ballots" needs no number if it is the last row of the table.
         let is_named = needed.is_some() && (!base_is_ballots || self.ballots() == Some(self.share_base()));
         let base = (!is_named && self.share_base() > 0).then(|| {
             if has_other_round && self.contest.first_round().is_some() && !base_is_ballots {
-                words.say("text-runoff-base", &Values::default().number("base", self.share_base(), words))
+                tr!(words, "text-runoff-base", base = self.share_base())
             } else {
                 contest::base_line(self.record, self.contest, self.determination, self.share_base(), words)
             }
@@ -194,7 +193,11 @@ impl<'r> Round<'r> {
 
     /// Returns the name and date of the round.
     fn heading(&self) -> String {
-        let round = self.words.plain(if self.contest.first_round().is_some() { "mark-runoff" } else { "round-first" });
+        let round = self.words.plain(if self.contest.first_round().is_some() {
+            key!("mark-runoff")
+        } else {
+            key!("round-first")
+        });
         let day = rounds::format_round_date(self.record, self.contest, self.words).map(|day| format!(", {day}"));
         wording::capitalize(&round) + &day.unwrap_or_default()
     }
@@ -229,7 +232,7 @@ pub(super) fn lines(rounds: &[Round], is_single: bool, all: bool) -> Vec<String>
         let named = rounds.iter().find(|round| round.paper.option(id).is_some()).unwrap_or(last);
         add(named.names.option(id), mark(id), &|round| [round.number(round.votes(id)), round.share_of(id)]);
     }
-    let more = words.say("text-others", &Values::default().number("options", others.len() as u64, words));
+    let more = tr!(words, "text-others", options = others.len());
     add(more, String::new(), &|round| {
         let votes = others.iter().filter_map(|id| round.votes(id)).reduce(u64::saturating_add);
         [round.number(votes), round.share(votes)]
@@ -239,7 +242,7 @@ pub(super) fn lines(rounds: &[Round], is_single: bool, all: bool) -> Vec<String>
     }
 
     let headings: Vec<String> = match rounds {
-        [_] if last.contest.ranked_reading().is_some() => vec![words.plain("ranked-first-preferences")],
+        [_] if last.contest.ranked_reading().is_some() => vec![tr!(words, "ranked-first-preferences")],
         [_] => Vec::new(),
         _ => rounds.iter().map(Round::heading).collect(),
     };

@@ -1,9 +1,10 @@
 //! Ballot accounting: voters, ballots, spoilt ballots and turnout.
 
-use saylau_i18n::{Values, Words, numbers};
+use saylau_i18n::{Values, Words, key, numbers, tr};
 use saylau_record::record::Record;
 use saylau_tally::count::{Account, Count, Figure};
 use saylau_tally::election::{Constituency, Contest, ContestKind};
+use saylau_tally::sort::CompactSort;
 
 use crate::view::abstentions::Abstentions;
 
@@ -57,14 +58,14 @@ pub(crate) fn rows(contest: &Contest, count: &Count, abstentions: Abstentions, w
         of_voters: on_list
             .map(|voters| (numbers::permille(figure.sum, voters), numbers::percent(figure.sum, voters, language))),
         name: match account {
-            Account::OnList if contest.kind == ContestKind::Senate => words.plain("account-electors"),
+            Account::OnList if contest.kind == ContestKind::Senate => tr!(words, "account-electors"),
             _ => words.plain(&abstentions.account_key(account)),
         },
         number: figure.sum,
         sum: numbers::whole(figure.sum, language),
         partial: (figure.stations < count.stations).then(|| {
             let values = Values::default().number("reported", figure.stations, words);
-            words.say("account-partial", &values.number("stations", count.stations, words))
+            words.say(key!("account-partial"), &values.number("stations", count.stations, words))
         }),
     };
     // A file that reports only invalid ballots does not imply that none were blank.
@@ -78,7 +79,9 @@ pub(crate) fn rows(contest: &Contest, count: &Count, abstentions: Abstentions, w
         .map(|(&account, &figure)| (account, Figure { sum: abstentions.figure(account, figure.sum, count), ..figure }));
     let mut rows: Vec<_> = figures.filter(is_stated).map(row).collect();
     // Overvoted ballots are labelled as a part of the row above them.
-    rows.sort_by_key(|row| if is_abstentions(row.account) { (Account::Overvoted, 1) } else { (row.account, 0) });
+    rows.compact_sort_by_key(
+        |row| if is_abstentions(row.account) { (Account::Overvoted, 1) } else { (row.account, 0) },
+    );
     rows
 }
 

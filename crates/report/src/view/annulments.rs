@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use saylau_i18n::wording::{self, Names, capitalize};
-use saylau_i18n::{Values, Words, citation, numbers};
+use saylau_i18n::{Values, Words, citation, key, numbers, tr};
 use saylau_record::record::Record;
 use saylau_tally::annulment::{AnnulledStation, Annulment, Area};
 use saylau_tally::correction::Corrected;
@@ -79,19 +79,19 @@ fn describe(record: &Record, contest: &Contest, group: &[Annulment], words: &Wor
     let is_awaited = group.iter().any(|annulment| annulment.awaited_stations().next().is_some());
     let mut stations = group.iter().flat_map(|annulment| &annulment.stations);
     let consequence = match first.repeat_date {
-        _ if first.stations.is_empty() => words.plain("annulment-covered"),
-        _ if is_awaited => words.plain("annulment-awaited"),
-        Some(day) => words.say("annulment-repeated", &Values::default().text("date", numbers::date(day, language))),
+        _ if first.stations.is_empty() => tr!(words, "annulment-covered"),
+        _ if is_awaited => tr!(words, "annulment-awaited"),
+        Some(day) => tr!(words, "annulment-repeated", date = day),
         None if stations.all(|station| record.is_annulled(&contest.id, &station.constituency)) => {
-            words.plain("annulment-seat-open")
+            tr!(words, "annulment-seat-open")
         }
-        None => words.plain("annulment-not-counted"),
+        None => tr!(words, "annulment-not-counted"),
     };
     let law = record.edition.law().filter(|_| !matches!(contest.kind, ContestKind::Custom(_)));
     let law = law.map(|edition| citation::format(&annulment_rule(&contest.kind, first.area, edition).0, words));
     format!(
         "{} {consequence}{}",
-        words.say("annulment-decision", &values),
+        words.say(key!("annulment-decision"), &values),
         law.map_or_default(|law| format!(" [{law}]"))
     )
 }
@@ -128,7 +128,7 @@ fn turnout_line(record: &Record, contest: &Contest, words: &Words) -> Option<Str
     add(&mut all, annulled[0], annulled[1])?;
     let values = Values::default().text("without", percent(counted)).text("with", percent(all));
     (counted[1] > 0 && annulled[1] > 0 && record.progress(&contest.id).is_none())
-        .then(|| words.say("annulment-turnout", &values))
+        .then(|| words.say(key!("annulment-turnout"), &values))
 }
 
 /// Returns the numbers that the announcement of the results has to state (Law on Elections, Art. 44(5)).
@@ -151,7 +151,8 @@ fn announced_numbers(record: &Record, words: &Words) -> Vec<String> {
         }
     }
     let law = citation::format(&Citation::elections("44(5)"), words);
-    let numbers = [("annulment-repeat-elections", elections.len()), ("annulment-repeat-votings", votings.len())];
+    let numbers =
+        [(key!("annulment-repeat-elections"), elections.len()), (key!("annulment-repeat-votings"), votings.len())];
     let line = |(key, number)| {
         format!("{} [{law}]", words.say(key, &Values::default().number("number", number as u64, words)))
     };
@@ -200,7 +201,7 @@ impl AnnulledFigures {
         };
         let place =
             titles::papers(&record.election).nth(1).map(|_| titles::place(&record.election, contest, &paper.id, words));
-        let heading = place.into_iter().chain(list("annulled-stations", |_| true)).collect::<Vec<_>>().join(". ");
+        let heading = place.into_iter().chain(list(key!("annulled-stations"), |_| true)).collect::<Vec<_>>().join(". ");
 
         let figures = || stations.iter().filter_map(|station| station.figures.as_ref());
         let options = paper.options.iter().map(|option| Corrected::Option(option.id.clone()));
@@ -222,10 +223,11 @@ impl AnnulledFigures {
                 ("reason", correction.reason.clone()),
             ];
             let values = texts.into_iter().fold(Values::default(), |values, (name, text)| values.text(name, text));
-            words.say("annulled-corrected", &values)
+            words.say(key!("annulled-corrected"), &values)
         });
-        let notes = list("annulled-no-protocol", |station| station.ballots.is_none()).into_iter();
-        let notes = notes.chain(list("annulled-withheld", AnnulledStation::is_withheld)).chain(corrections).collect();
+        let notes = list(key!("annulled-no-protocol"), |station| station.ballots.is_none()).into_iter();
+        let notes =
+            notes.chain(list(key!("annulled-withheld"), AnnulledStation::is_withheld)).chain(corrections).collect();
         Self { heading, rows, notes }
     }
 }

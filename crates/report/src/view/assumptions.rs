@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Words, tr};
 use saylau_record::record::{ALWAYS_LISTED, Record};
 use saylau_tally::election::Contest;
 use saylau_tally::finding::{Code, Finding, Severity};
@@ -49,11 +49,13 @@ pub(crate) fn describe_checks(record: &Record, with_columns: bool, words: &Words
     let stated = |key| note.and_then(|note| note.text(key));
     let is_paper_assumed = record.listed(Code::BallotPaperAssumed).next().is_some();
     let paper = stated("ballot_paper").unwrap_or(if is_paper_assumed { "as-found" } else { "described" });
-    let values = Values::default()
-        .text("columns", stated("columns").filter(|_| with_columns).unwrap_or("described"))
-        .text("ballot_paper", paper)
-        .text("ballots", stated("ballots").unwrap_or("not-reconciled"));
-    words.say("finding-rests-on", &values)
+    tr!(
+        words,
+        "finding-rests-on",
+        columns = stated("columns").filter(|_| with_columns).unwrap_or("described"),
+        ballot_paper = paper,
+        ballots = stated("ballots").unwrap_or("not-reconciled")
+    )
 }
 
 /// Returns a sentence for each assumption, naming the contest if it applies to only one of several.

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use saylau_tally::election::{BallotOption, Contest, ContestKind};
 use saylau_tally::law::Edition;
 use saylau_tally::outcome::{Determination, Outcome};
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Text};
 
 use crate::view::contest::is_waiting;
@@ -12,7 +13,7 @@ use crate::view::hemicycle::{self, Hemicycle};
 use crate::view::palette::Palette;
 use crate::view::titles::{self, is_majilis};
 use crate::view::{assumptions, rounds};
-use saylau_i18n::{Values, Words, numbers};
+use saylau_i18n::{Values, Words, key, numbers, tr};
 use saylau_record::record::Record;
 use saylau_record::state::State;
 
@@ -185,7 +186,7 @@ impl Chamber {
     }
 
     fn with_parties(self, mut won: Vec<SeatTally>, not_stated: Option<SeatTally>, words: &Words) -> Self {
-        won.sort_by_key(|won| (std::cmp::Reverse(won.seats()), won.colour));
+        won.compact_sort_by_key(|won| (std::cmp::Reverse(won.seats()), won.colour));
         let (named, open) = (won.len(), self.all - self.filled);
         won.extend(not_stated);
         let mixed = won.iter().any(|won| won.constituencies > 0) && won.iter().any(|won| won.lists > 0);
@@ -195,7 +196,7 @@ impl Chamber {
         let circle = if self.all > MAX_ROW_SEATS { hemicycle::draw(&counts, open) } else { None };
         let whole = |seats: u64| numbers::whole(seats, words.language());
         let party = |won: &SeatTally| {
-            let parts = [("seats-of-constituencies", won.constituencies), ("seats-of-lists", won.lists)];
+            let parts = [(key!("seats-of-constituencies"), won.constituencies), (key!("seats-of-lists"), won.lists)];
             let parts = parts.into_iter().filter(|(_, seats)| mixed && *seats > 0);
             let parts: Vec<_> =
                 parts.map(|(key, seats)| words.say(key, &Values::default().number("seats", seats, words))).collect();
@@ -207,7 +208,7 @@ impl Chamber {
             }
         };
         let mut parties: Vec<_> = won.iter().map(party).collect();
-        let unfilled = [("seats-vacant", self.vacant), ("seats-open", open - self.vacant)];
+        let unfilled = [(key!("seats-vacant"), self.vacant), (key!("seats-open"), open - self.vacant)];
         let unfilled = unfilled.into_iter().filter(|(_, seats)| *seats > 0 && self.is_of_many);
         parties.extend(unfilled.map(|(key, seats)| PartySeats {
             name: words.plain(key),
@@ -217,9 +218,9 @@ impl Chamber {
         }));
         let label: Vec<_> = parties.iter().map(|party| format!("{} {}", party.name, whole(party.seats))).collect();
         let middle = if self.can_rank_parties && self.is_complete && (open == 0 || !self.is_of_many) {
-            (won[0].seats(), words.say("chamber-majority", &Values::default().number("seats", self.all / 2 + 1, words)))
+            (won[0].seats(), tr!(words, "chamber-majority", seats = self.all / 2 + 1))
         } else {
-            (self.filled, words.say("chamber-of", &Values::default().number("all", self.all, words)))
+            (self.filled, tr!(words, "chamber-of", all = self.all))
         };
         let drawing = circle.map(|circle| Drawing { circle, groups, middle });
         Self { label: label.join(", "), others: parties.split_off(named), parties, drawing, mixed, ..self }
@@ -299,7 +300,7 @@ fn holder_entry<'a>(
     let (holder, name, colour) = match record.election.party_of(option) {
         Some(party) => (Holder::Party(party.id.clone()), translate(&party.name), colour),
         None if is_list => (Holder::List(option.list_key().to_owned()), translate(&option.name), colour),
-        None => (Holder::NotStated, words.plain("seats-no-party"), 0),
+        None => (Holder::NotStated, tr!(words, "seats-no-party"), 0),
     };
     won.entry(holder).or_insert_with(|| SeatTally { colour, name, ..SeatTally::default() })
 }

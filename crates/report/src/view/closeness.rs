@@ -4,15 +4,16 @@ use saylau_tally::comparisons::Change;
 use saylau_tally::election::Contest;
 use saylau_tally::law::{Certainty, Closeness, Margin, OptionStanding, Standing};
 use saylau_tally::outcome::Determination;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use crate::terminal::summary;
 use crate::view::list_results::{ListResults, shortfall};
 use crate::view::margins::{Lead, describe_closest};
 use crate::view::titles;
-use saylau_i18n::numbers;
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Values, Words};
+use saylau_i18n::{key, numbers, tr};
 use saylau_record::record::Record;
 
 /// A close margin, formatted for display.
@@ -43,7 +44,7 @@ pub(crate) fn closest_margins(record: &Record, limit: usize, words: &Words) -> V
             .map(move |(at, margin)| (margin.ballots, RawMargin::Margin(closeness, margin, at == 0)))
     });
     let mut margins_found: Vec<_> = margins.chain(leads(record)).collect();
-    margins_found.sort_by_key(|(ballots, _)| *ballots);
+    margins_found.compact_sort_by_key(|(ballots, _)| *ballots);
     margins_found
         .into_iter()
         .filter_map(|(_, margins_found)| margins_found.to_view(record, words))
@@ -54,7 +55,7 @@ pub(crate) fn closest_margins(record: &Record, limit: usize, words: &Words) -> V
 /// Returns a note that margins are unavailable, if any contest has a national threshold.
 pub(crate) fn unavailable_note(record: &Record, words: &Words) -> Option<String> {
     let is_withheld = |contest: &Contest| record.election.part.is_none() && contest.has_national_threshold();
-    record.election.contests.iter().any(is_withheld).then(|| words.plain("close-national-threshold"))
+    record.election.contests.iter().any(is_withheld).then(|| tr!(words, "close-national-threshold"))
 }
 
 /// Returns the leads in contests with several votes per voter. Changing one ballot reduces a lead by two votes.
@@ -78,28 +79,24 @@ impl RawMargin<'_> {
         };
         let names = Names::new(&record.election, &contest.id, id, words).short();
         let outcomes: usize = record.results.iter().map(|result| result.determinations.len()).sum();
-        let votes = |votes: u64| words.say("close-votes", &Values::default().number("votes", votes, words));
+        let votes = |votes: u64| tr!(words, "close-votes", votes);
         let (figure, sentence) = match self {
-            Self::Lead(.., lead) => (
-                votes(lead.votes),
-                words.say("sentence", &Values::default().text("text", lead.describe(&names, words))),
-            ),
+            Self::Lead(.., lead) => (votes(lead.votes), tr!(words, "sentence", text = lead.describe(&names, words))),
             Self::Margin(_, margin, true) => {
                 let result = record.results.iter().find(|result| result.contest == contest.id)?;
                 let determination = result.determinations.iter().find(|entry| entry.constituency == *id)?;
                 let (constituency, count) = (contest.constituency(id)?, record.count_of(&contest.id, id)?);
                 let (between, sentence) = describe_closest(constituency, count, determination, margin, &names, words);
-                let ballots =
-                    || words.say("close-ballots", &Values::default().number("ballots", margin.ballots, words));
+                let ballots = || tr!(words, "close-ballots", ballots = margin.ballots);
                 (between.filter(|votes| *votes > 0).map_or_else(ballots, votes), sentence)
             }
             Self::Margin(_, margin, false) => {
                 let values = Values::default().number("ballots", margin.ballots, words);
-                let figure = format!("≥ {}", words.say("close-ballots", &values));
+                let figure = format!("≥ {}", words.say(key!("close-ballots"), &values));
                 (
                     figure,
                     words.say(
-                        "close-after",
+                        key!("close-after"),
                         &values.text("change", describe_change(contest, &margin.change, &names, words)),
                     ),
                 )
@@ -121,15 +118,19 @@ fn describe_change(contest: &Contest, change: &Change, names: &Names, words: &Wo
     let option_values = |option: &Id| Values::default().text("option", names.option(option));
     let between = |from: &Id, to: &Id| Values::default().text("from", names.option(from)).text("to", names.option(to));
     match change {
-        Change::BelowBar { option } if contest.is_of_lists() => words.say("change-below-bar", &option_values(option)),
-        Change::OverBar { option } if contest.is_of_lists() => words.say("change-over-bar", &option_values(option)),
-        Change::BelowBar { option } => words.say("change-too-few", &option_values(option)),
-        Change::OverBar { option } => words.say("change-enough", &option_values(option)),
-        Change::Place { from, to } => words.say("change-place", &between(from, to)),
-        Change::Seat { from, to } => words.say("change-seat", &between(from, to)),
-        Change::Regions => words.plain("change-regions"),
-        Change::Quorum => words.plain("change-quorum"),
-        Change::Nobody => words.plain("change-nobody"),
+        Change::BelowBar { option } if contest.is_of_lists() => {
+            words.say(key!("change-below-bar"), &option_values(option))
+        }
+        Change::OverBar { option } if contest.is_of_lists() => {
+            words.say(key!("change-over-bar"), &option_values(option))
+        }
+        Change::BelowBar { option } => words.say(key!("change-too-few"), &option_values(option)),
+        Change::OverBar { option } => words.say(key!("change-enough"), &option_values(option)),
+        Change::Place { from, to } => words.say(key!("change-place"), &between(from, to)),
+        Change::Seat { from, to } => words.say(key!("change-seat"), &between(from, to)),
+        Change::Regions => tr!(words, "change-regions"),
+        Change::Quorum => tr!(words, "change-quorum"),
+        Change::Nobody => tr!(words, "change-nobody"),
     }
 }
 
@@ -177,14 +178,14 @@ pub(crate) fn certainty_view(
     let is_match = |entry: &&Certainty| entry.contest == *contest && entry.constituency == determination.constituency;
     let certainty = record.certainty.iter().find(is_match)?;
     let names = Names::new(&record.election, contest, &determination.constituency, words).short();
-    let mut notes = vec![words.say("certain-voters", &Values::default().number("voters", certainty.voters, words))];
+    let mut notes = vec![tr!(words, "certain-voters", voters = certainty.voters)];
     if certainty.certain {
         let outcome = wording::outcome(determination, &names, words);
-        notes.push(words.say("certain-whole", &Values::default().text("outcome", outcome)));
+        notes.push(tr!(words, "certain-whole", outcome));
         return Some(Certain { notes, ..Certain::default() });
     }
     if certainty.options.is_empty() {
-        notes.push(words.plain("certain-question-open"));
+        notes.push(tr!(words, "certain-question-open"));
     }
     let contest = record.election.contest(contest)?;
     let constituency = contest.constituency(&determination.constituency);
@@ -204,13 +205,11 @@ pub(crate) fn certainty_view(
         }),
     };
     let last = if certainty.turning.is_empty() {
-        certainty
-            .stations
-            .map(|stations| words.say("certain-stations", &Values::default().number("stations", stations, words)))
+        certainty.stations.map(|stations| tr!(words, "certain-stations", stations))
     } else {
         let mut stations: Vec<&str> = certainty.turning.iter().take(MAX_NAMED_STATIONS).map(Id::as_str).collect();
         stations.extend((certainty.turning.len() > MAX_NAMED_STATIONS).then_some("…"));
-        Some(words.say("certain-one-station", &Values::default().text("stations", stations.join(", "))))
+        Some(tr!(words, "certain-one-station", stations = stations.join(", ")))
     };
     Some(Certain { notes, options: certainty.options.iter().map(view).collect(), last })
 }
@@ -225,20 +224,20 @@ fn share_range(votes: u64, base: u64, missing: u64) -> Option<(u64, u64, u64)> {
 fn describe_standing(prospect: &OptionStanding, determination: &Determination, names: &Names, words: &Words) -> String {
     let values = || Values::default().text("option", names.option(&prospect.option));
     let text_so_far = match (prospect.standing, &prospect.seats) {
-        (Standing::Certain, None) => words.say("certain-elected", &values()),
-        (Standing::Certain, Some(_)) => words.say("certain-admitted", &values()),
-        (Standing::GoesOn, _) => words.say("certain-goes-on", &values()),
-        (Standing::OutOfReach, _) => words.say("certain-out-of-reach", &values()),
+        (Standing::Certain, None) => words.say(key!("certain-elected"), &values()),
+        (Standing::Certain, Some(_)) => words.say(key!("certain-admitted"), &values()),
+        (Standing::GoesOn, _) => words.say(key!("certain-goes-on"), &values()),
+        (Standing::OutOfReach, _) => words.say(key!("certain-out-of-reach"), &values()),
         (Standing::Open, _) => {
             match ListResults::new(determination).list_threshold(&prospect.option).and_then(shortfall) {
-                Some(short) => words.say("certain-short", &values().number("short", short, words)),
-                None => words.say("certain-open", &values()),
+                Some(short) => words.say(key!("certain-short"), &values().number("short", short, words)),
+                None => words.say(key!("certain-open"), &values()),
             }
         }
     };
     match &prospect.seats {
         Some(seats) if prospect.standing != Standing::OutOfReach => {
-            let key = if seats.from == seats.to { "certain-seats-exactly" } else { "certain-seats" };
+            let key = if seats.from == seats.to { key!("certain-seats-exactly") } else { key!("certain-seats") };
             let values = Values::default().number("from", seats.from, words).number("to", seats.to, words);
             format!("{text_so_far}; {}", words.say(key, &values))
         }

@@ -4,7 +4,7 @@ use saylau_tally::commission::Commission;
 use saylau_tally::text::Id;
 
 use crate::terminal::signatures::role_name;
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Values, Words, key, tr};
 use saylau_record::signers::fingerprint_of;
 
 /// The commission of a record.
@@ -42,18 +42,19 @@ impl CommissionView {
             key: fingerprint_of(member),
             has_signed: signed.contains(&member.id),
             signed: words.plain(if signed.contains(&member.id) {
-                "signatures-signed"
+                key!("signatures-signed")
             } else {
-                "signatures-not-signed"
+                key!("signatures-not-signed")
             }),
         });
         let by_hand = signs_by_hand(commission);
         let by_law = commission.must_sign == Commission::majority(all);
         Self {
             name: commission.name.get(words.language()).to_owned(),
-            must_sign: words.say(if by_hand { "commission-by-hand" } else { "commission-must-sign" }, &values),
-            compare: (!by_hand).then(|| words.plain("commission-compare")),
-            majority: by_law.then(|| words.plain("commission-majority")),
+            must_sign: words
+                .say(if by_hand { key!("commission-by-hand") } else { key!("commission-must-sign") }, &values),
+            compare: (!by_hand).then(|| tr!(words, "commission-compare")),
+            majority: by_law.then(|| tr!(words, "commission-majority")),
             members: members.collect(),
         }
     }

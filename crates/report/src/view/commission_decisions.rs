@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Values, Words, key, tr};
 use saylau_record::record::Record;
 use saylau_tally::election::Contest;
 use saylau_tally::expected::{Expected, MissingStation, StatedBy};
@@ -82,18 +82,17 @@ impl OmittedStations {
     fn line(&self, words: &Words) -> String {
         let values = Values::default().number("counted", self.counted, words).number("stations", self.stations, words);
         if self.named.is_empty() {
-            return words.say("decided-without-some", &values);
+            return words.say(key!("decided-without-some"), &values);
         }
         let named = self.named.iter().take(MAX_NAMED_STATIONS).map(|entry| match entry.on_list {
             Some(voters) => {
-                let values = Values::default().text("station", entry.station.as_str()).number("voters", voters, words);
-                words.say("decided-station", &values)
+                tr!(words, "decided-station", station = entry.station.as_str(), voters)
             }
             None => entry.station.to_string(),
         });
         let more = (self.named.len() > MAX_NAMED_STATIONS).then(|| "…".to_owned());
         let list = named.chain(more).collect::<Vec<_>>().join(", ");
-        words.say("decided-without", &values.text("list", list))
+        words.say(key!("decided-without"), &values.text("list", list))
     }
 }
 
@@ -130,7 +129,7 @@ pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
             if several { format!("{}: ", titles::contest(&record.election, contest, words)) } else { String::new() };
         lines.push(format!("{title}{}", omitted.line(words)));
         if omitted.could_change_outcome(record, &contest.id) {
-            lines.push(words.plain("decided-could-turn"));
+            lines.push(tr!(words, "decided-could-turn"));
         }
     }
     let others = record.findings.counts.iter().filter(|count| {
@@ -152,25 +151,21 @@ pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
     });
     let descriptions: Vec<String> = descriptions.collect();
     if !descriptions.is_empty() {
-        lines.push(words.say("decided-accepted", &Values::default().text("list", descriptions.join("; "))));
+        lines.push(tr!(words, "decided-accepted", list = descriptions.join("; ")));
     }
     lines.extend(lower_commissions::lines(record, words));
     if let Some(former) = &record.replaces {
         let former = former.get(..8).unwrap_or(former);
-        lines.push(words.say("decided-replaces", &Values::default().text("former", former)));
+        lines.push(tr!(words, "decided-replaces", former));
     }
     match &corrections::changes_since_replaced(record, words).unwrap_or_default()[..] {
         [] => {}
         [only] => {
             let has_others = record.results.iter().flat_map(|result| &result.determinations).nth(1).is_some();
             let before = if has_others { format!("{}: {}", only.place, only.before) } else { only.before.clone() };
-            lines.push(
-                words.say("decided-outcome-was", &Values::default().text("outcome", before.trim_end_matches('.'))),
-            );
+            lines.push(tr!(words, "decided-outcome-was", outcome = before.trim_end_matches('.')));
         }
-        many => lines.push(
-            words.say("decided-outcomes-changed", &Values::default().number("changed", many.len() as u64, words)),
-        ),
+        many => lines.push(tr!(words, "decided-outcomes-changed", changed = many.len())),
     }
     lines
 }

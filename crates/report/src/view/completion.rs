@@ -1,6 +1,6 @@
 //! Names the result whose seats a repeat election or a by-election fills.
 
-use saylau_i18n::{Values, Words, citation, numbers};
+use saylau_i18n::{Values, Words, citation, key, numbers};
 use saylau_record::record::Record;
 use saylau_tally::text::visible;
 
@@ -11,7 +11,8 @@ pub(crate) fn line(record: &Record, words: &Words) -> Option<String> {
         .text("title", visible(completed.title.get(words.language())))
         .text("date", numbers::date(completed.date, words.language()))
         .text("former", completed.sha256.get(..8).unwrap_or_default());
-    let sentence = words.say(if completed.by_election { "completes-by-election" } else { "completes-repeat" }, &values);
+    let sentence = words
+        .say(if completed.by_election { key!("completes-by-election") } else { key!("completes-repeat") }, &values);
     let article =
         completed.citation(&record.election).map(|article| format!(" [{}]", citation::format(&article, words)));
     Some(sentence + &article.unwrap_or_default())

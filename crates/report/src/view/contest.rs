@@ -8,6 +8,7 @@ use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, E
 use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome};
 use saylau_tally::share::Threshold;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use crate::terminal::summary;
@@ -25,7 +26,7 @@ use crate::view::regions::{RegionTable, base_is_all_ballots};
 use crate::view::steps::{self, Block};
 use crate::view::{rounds, standing, titles};
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, citation, numbers};
+use saylau_i18n::{Values, Words, citation, key, numbers, tr};
 use saylau_record::record::Record;
 
 /// One contest on the page.
@@ -133,7 +134,7 @@ impl ContestView {
         // Unnumbered constituencies keep the election's order, which may be official.
         let has_number = |text: &str| text.contains(|c: char| c.is_ascii_digit());
         if constituencies.iter().all(|view| has_number(&view.id)) {
-            constituencies.sort_by(|a, b| natural(&a.id, &b.id));
+            constituencies.compact_sort_by(|a, b| natural(&a.id, &b.id));
         }
         let nation = accounts::contest_total(record, contest);
         let only = match result.determinations.as_slice() {
@@ -242,7 +243,7 @@ impl ConstituencyView {
         let base = stated
             .or((contest.round != Round::First && reported).then_some(base_number))
             .map(|base| base_line(record, contest, determination, base, words));
-        let base = contest.ranked_reading().map(|_| words.plain("ranked-first-only")).or(base);
+        let base = contest.ranked_reading().map(|_| tr!(words, "ranked-first-only")).or(base);
         let point = bar.map(|comparison| numbers::permille(threshold_votes(comparison), comparison.whole));
         let bar = describe_votes_needed(contest, determination, counting, words).zip(point);
         let (steps, flags) =
@@ -343,7 +344,11 @@ pub(crate) fn outcome_kind(record: &Record, contest: &Contest, determination: &D
 pub(crate) fn tally(record: &Record, contest: &Contest, result: &ContestResult, words: &Words) -> String {
     let kinds: Vec<&str> =
         result.determinations.iter().map(|determination| outcome_kind(record, contest, determination)).collect();
-    let key = if contest.kind == ContestKind::Senate { "outcome-in-regions" } else { "outcome-in-constituencies" };
+    let key = if contest.kind == ContestKind::Senate {
+        key!("outcome-in-regions")
+    } else {
+        key!("outcome-in-constituencies")
+    };
     let count = |kind: &&str| {
         let places = kinds.iter().filter(|other| *other == kind).count() as u64;
         let values = Values::default().text("outcome", words.plain(&format!("word-outcome-{kind}")));
@@ -361,9 +366,9 @@ pub(crate) fn base_line(
     words: &Words,
 ) -> String {
     let key = match Abstentions::new(&record.mappings, &contest.id) {
-        _ if !base_is_all_ballots(determination) => "base-of-votes",
-        Abstentions::None => "base-of-ballots",
-        _ => "base-with-abstentions",
+        _ if !base_is_all_ballots(determination) => key!("base-of-votes"),
+        Abstentions::None => key!("base-of-ballots"),
+        _ => key!("base-with-abstentions"),
     };
     words.say(key, &Values::default().number("base", base, words))
 }
@@ -378,13 +383,13 @@ pub(crate) fn describe_votes_needed(
 ) -> Option<String> {
     let Comparison { bar, whole, .. } = threshold(determination)?;
     let key = if contest.is_of_lists() {
-        "needed-by-lists"
+        key!("needed-by-lists")
     } else if is_partial {
-        "needed-so-far"
+        key!("needed-so-far")
     } else if is_question(contest) {
-        "needed-to-adopt"
+        key!("needed-to-adopt")
     } else {
-        "needed-to-win"
+        key!("needed-to-win")
     };
     let share = required_share(contest, determination, true, words)?;
     Some(words.say(key, &Values::default().text("bar", share).number("least", bar.least(whole)?, words)))
@@ -405,9 +410,9 @@ pub(crate) fn required_share(
     };
     let values = Values::default().text("bar", share);
     Some(match (base_is_all_ballots(determination), with_number) {
-        (true, _) => words.say("bar-of-ballots", &values),
-        (false, true) => words.say("bar-of-counted-votes", &values.number("base", whole, words)),
-        (false, false) => words.say("bar-of-votes", &values),
+        (true, _) => words.say(key!("bar-of-ballots"), &values),
+        (false, true) => words.say(key!("bar-of-counted-votes"), &values.number("base", whole, words)),
+        (false, false) => words.say(key!("bar-of-votes"), &values),
     })
 }
 
@@ -455,7 +460,8 @@ fn option_rows(
 ) -> Vec<OptionRow> {
     let language = words.language();
     let (order, colours) = (ballot_order(constituency, count), row_context.colours);
-    let shortfall_key = if contest.has_national_threshold() { "mark-short-nationally" } else { "mark-short" };
+    let shortfall_key =
+        if contest.has_national_threshold() { key!("mark-short-nationally") } else { key!("mark-short") };
     let lists = ListResults::new(row_context.determination);
     let most = count.votes.iter().copied().max().unwrap_or(0);
     let clears = |votes: u64| row_context.bar.is_none_or(|bar| bar.bar.is_met(votes, bar.whole));
@@ -471,7 +477,7 @@ fn option_rows(
                 (String::new(), elected.contains(&option.id))
             }
             Some(outcome) => outcome_mark(outcome, option, seats, words),
-            None if votes == most && votes > 0 => (words.plain("mark-leads"), false),
+            None if votes == most && votes > 0 => (tr!(words, "mark-leads"), false),
             None => (String::new(), false),
         };
         let coloured = won
@@ -514,32 +520,32 @@ pub(crate) fn ballot_order(constituency: &Constituency, count: &Count) -> Vec<us
     let mut order: Vec<usize> = (0..constituency.options.len().min(count.votes.len())).collect();
     let question = constituency.options.iter().any(|option| matches!(option.role, Role::Yes | Role::No));
     if question {
-        order.sort_by_key(|index| constituency.options[*index].role != Role::Yes);
+        order.compact_sort_by_key(|index| constituency.options[*index].role != Role::Yes);
     } else {
         // "Against all" is not a contender, so it always comes last.
         let against = |index: usize| constituency.options[index].role == Role::AgainstAll;
-        order.sort_by(|a, b| against(*a).cmp(&against(*b)).then(count.votes[*b].cmp(&count.votes[*a])));
+        order.compact_sort_by(|a, b| against(*a).cmp(&against(*b)).then(count.votes[*b].cmp(&count.votes[*a])));
     }
     order
 }
 
 /// Formats the number of seats that stay vacant because a list is too short.
 pub(crate) fn vacancy_note(list: &ListSeats, words: &Words) -> String {
-    words.say("mark-vacant", &Values::default().number("vacant", list.vacant, words))
+    tr!(words, "mark-vacant", vacant = list.vacant)
 }
 
 /// Returns an option's short outcome label and whether it won.
 fn outcome_mark(outcome: &Outcome, option: &BallotOption, seats: Option<&ListSeats>, words: &Words) -> (String, bool) {
     let id = &option.id;
     match outcome {
-        Outcome::Elected { elected } if elected.contains(id) => (words.plain("mark-elected"), true),
-        Outcome::Runoff { between } if between.contains(id) => (words.plain("mark-runoff"), true),
+        Outcome::Elected { elected } if elected.contains(id) => (tr!(words, "mark-elected"), true),
+        Outcome::Runoff { between } if between.contains(id) => (tr!(words, "mark-runoff"), true),
         Outcome::Seats { .. } => {
             let won = seats.filter(|list| list.seats > 0);
             let short = won.filter(|list| list.vacant > 0).map(|list| vacancy_note(list, words));
             (short.unwrap_or_default(), won.is_some())
         }
-        Outcome::Unresolved { question } if question.among.contains(id) => (words.plain("mark-open"), false),
+        Outcome::Unresolved { question } if question.among.contains(id) => (tr!(words, "mark-open"), false),
         Outcome::Adopted => (String::new(), option.role == Role::Yes),
         Outcome::NotAdopted => (String::new(), option.role == Role::No),
         _ => (String::new(), false),

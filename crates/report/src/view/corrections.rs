@@ -7,12 +7,13 @@ use saylau_tally::count::ContestSums;
 use saylau_tally::election::Election;
 use saylau_tally::law::{ChangedOutcome, ContestResult};
 use saylau_tally::outcome::{Determination, Outcome};
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, visible};
 
 use crate::view::replacement::{ProtocolView, ReplacementView};
 use crate::view::titles::place;
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, numbers};
+use saylau_i18n::{Words, key, numbers, tr};
 use saylau_record::corrections::Corrections;
 use saylau_record::record::Record;
 use saylau_record::replaced;
@@ -108,7 +109,7 @@ impl CorrectionsView {
             totals,
             totals_remark,
             compares_figures,
-            withheld_remark: has_withheld.then(|| words.plain("corrections-withheld")),
+            withheld_remark: has_withheld.then(|| tr!(words, "corrections-withheld")),
             replaces: record.replaces.is_some(),
             is_compared: compared.is_some(),
             outcomes: compared.unwrap_or_else(|| changes_from_corrections(record, words)),
@@ -117,20 +118,20 @@ impl CorrectionsView {
 
     /// Returns the message key of the section's title.
     pub(crate) fn title(&self) -> &'static str {
-        if self.compares_figures { "section-changes" } else { "section-corrections" }
+        if self.compares_figures { key!("section-changes") } else { key!("section-corrections") }
     }
 
     /// Returns the message key of the heading above the totals.
     pub(crate) fn totals_heading(&self) -> &'static str {
-        if self.compares_figures { "replaced-totals" } else { "corrections-totals" }
+        if self.compares_figures { key!("replaced-totals") } else { key!("corrections-totals") }
     }
 
     /// Returns the message keys of the headers for the earlier and the current outcome.
     pub(crate) fn outcome_headers(&self) -> [&'static str; 2] {
         if self.is_compared {
-            ["column-outcome-replaced", "column-outcome-now"]
+            [key!("column-outcome-replaced"), key!("column-outcome-now")]
         } else {
-            ["column-outcome-before", "column-outcome-after"]
+            [key!("column-outcome-before"), key!("column-outcome-after")]
         }
     }
 
@@ -233,7 +234,7 @@ fn own_rows(corrections: &Corrections, record: &Record, words: &Words) -> Vec<Co
         corrections.made.iter().map(|made| (made.correction.line, row(&made.correction, &made.changed, record, words)));
     let withheld = corrections.withheld.iter().map(|entry| (entry.line, withheld_row("", entry, record, words)));
     let mut rows: Vec<_> = made.chain(withheld).collect();
-    rows.sort_by_key(|(line, _)| *line);
+    rows.compact_sort_by_key(|(line, _)| *line);
     rows.into_iter().map(|(_, row)| row).collect()
 }
 
@@ -246,7 +247,7 @@ fn withheld_row(part: &str, correction: &WithheldCorrection, record: &Record, wo
         reason: correction.reason.clone(),
         place: place_name(&record.election, &correction.contest, &correction.constituency, words),
         station: correction.row.to_string(),
-        figure: words.plain("correction-withheld"),
+        figure: tr!(words, "correction-withheld"),
         old: "–".to_owned(),
         new: "–".to_owned(),
         changed: Vec::new(),
@@ -297,12 +298,12 @@ fn corrected_figure_name(correction: &Correction, election: &Election, words: &W
 pub(super) fn figure_name(figure: &Corrected, names: &Names, words: &Words) -> String {
     match figure {
         Corrected::Account(account) => words.plain(&format!("account-{}", account.name())),
-        Corrected::Option(id) => words.say("correction-votes", &Values::default().text("option", names.option(id))),
+        Corrected::Option(id) => tr!(words, "correction-votes", option = names.option(id)),
     }
 }
 
 pub(super) fn format_value(number: Option<u64>, words: &Words) -> String {
-    number.map_or_else(|| words.plain("correction-not-reported"), |number| numbers::whole(number, words.language()))
+    number.map_or_else(|| tr!(words, "correction-not-reported"), |number| numbers::whole(number, words.language()))
 }
 
 /// Returns the display name of a contest and constituency.
@@ -319,9 +320,9 @@ fn describe_outcome(
     words: &Words,
 ) -> String {
     if record.progress_in(contest, constituency).is_some() {
-        return words.plain("word-outcome-counting");
+        return tr!(words, "word-outcome-counting");
     }
-    let Some(outcome) = outcome else { return words.plain("correction-no-outcome") };
+    let Some(outcome) = outcome else { return tr!(words, "correction-no-outcome") };
     let names = Names::new(&record.election, contest, constituency, words);
     wording::plain_outcome(outcome, &names, words)
 }

@@ -1,6 +1,6 @@
 //! The key figures below the headline: stations, voters, ballots, turnout, assumptions and warnings.
 
-use saylau_i18n::{Values, Words, numbers};
+use saylau_i18n::{Values, Words, key, numbers};
 use saylau_record::places;
 use saylau_record::record::Record;
 use saylau_tally::count::Account;
@@ -41,9 +41,9 @@ pub(crate) fn contest_facts(record: &Record, contest: &Contest, turnout: Option<
             let whole = |number: u64| numbers::whole(number, words.language());
             match OmittedStations::new(record, contest) {
                 Some(OmittedStations { stations: all, .. }) => {
-                    Fact::new("fact-stations", all, format!("{} / {}", whole(stations), whole(all)), words)
+                    Fact::new(key!("fact-stations"), all, format!("{} / {}", whole(stations), whole(all)), words)
                 }
-                None => Fact::from_number("fact-stations", stations, words),
+                None => Fact::from_number(key!("fact-stations"), stations, words),
             }
         });
     let voters = if contest.kind == ContestKind::Senate { "electors" } else { "voters" };
@@ -54,12 +54,16 @@ pub(crate) fn contest_facts(record: &Record, contest: &Contest, turnout: Option<
         figures.into_iter().chain(Abstentions::new(&record.mappings, &contest.id).short_rows(&count)).filter_map(
             |(key, number)| Some(Fact::from_number(&format!("fact-{key}"), number.filter(|_| is_single)?, words)),
         );
-    stations.into_iter().chain(figures).chain(turnout.map(|share| Fact::new("fact-turnout", 0, share, words))).collect()
+    stations
+        .into_iter()
+        .chain(figures)
+        .chain(turnout.map(|share| Fact::new(key!("fact-turnout"), 0, share, words)))
+        .collect()
 }
 
 /// Returns the numbers of assumptions and warnings, omitting zeros.
 pub(crate) fn caveat_counts(record: &Record, assumptions: usize, words: &Words) -> Vec<Fact> {
     let warnings = record.findings.of_severity(Severity::Warning).0;
-    let found = [("fact-assumptions", assumptions as u64), ("fact-warnings", warnings)];
+    let found = [(key!("fact-assumptions"), assumptions as u64), (key!("fact-warnings"), warnings)];
     found.into_iter().filter(|(_, found)| *found > 0).map(|(key, found)| Fact::from_number(key, found, words)).collect()
 }

@@ -6,6 +6,7 @@
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{DecisionKind, Determination, ListSeats, Outcome, QuestionKind, RecordedDecision};
+use saylau_tally::sort::CompactSort;
 
 use crate::view::chamber::Chamber;
 use crate::view::contest::is_open;
@@ -13,7 +14,7 @@ use crate::view::near_threshold::NearThreshold;
 use crate::view::palette::Palette;
 use crate::view::{assumptions, commission_decisions, outstanding, rounds, standing, titles};
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, numbers};
+use saylau_i18n::{Values, Words, key, numbers, tr};
 use saylau_record::record::Record;
 use saylau_record::state::State;
 
@@ -57,7 +58,7 @@ impl Headline {
             contests.iter().flat_map(|(contest, result)| last_rounds(record, contest, result, &seconds)).collect();
         let is_whole_part = record.election.part.is_some() && !matches!(State::of(record, None), State::Counting(_));
         let headline = match (body, &last[..]) {
-            _ if is_whole_part => Self { first: words.plain("outcome-figures"), ..Self::default() },
+            _ if is_whole_part => Self { first: tr!(words, "outcome-figures"), ..Self::default() },
             (Some(chamber), _) => chamber_headline(record, chamber, words),
             _ if contests.len() > 1 => multi_contest_headline(record, &last, words),
             (_, [(contest, determination)]) => single_ballot_headline(record, contest, determination, words),
@@ -67,11 +68,10 @@ impl Headline {
         // An unresolved finding may change the figures, and with them the winner.
         let decided = !last.iter().any(|(_, determination)| is_open(determination));
         if State::of(record, None) == State::Open && decided {
-            let values = Values::default().text("said", headline.first);
             return Self {
-                first: words.plain("headline-open"),
+                first: tr!(words, "headline-open"),
                 then: None,
-                stand: vec![words.say("stand-as-they-are", &values)],
+                stand: vec![tr!(words, "stand-as-they-are", said = headline.first)],
             };
         }
         headline
@@ -87,7 +87,7 @@ const MAX_NAMED: usize = 3;
 /// Returns a sentence for each tie that was settled by lot or ruling, unless the headline `first` already mentions it.
 fn settled_ties(record: &Record, first: &str, words: &Words) -> Vec<String> {
     let outcomes = record.results.iter().flat_map(|result| &result.determinations).count();
-    let by_lot = ["headline-elected-by-lot", "headline-president-by-lot"];
+    let by_lot = [key!("headline-elected-by-lot"), key!("headline-president-by-lot")];
     let remark = |decision: &RecordedDecision| {
         let contest = record.election.contest(&decision.contest)?;
         let names = Names::new(&record.election, &contest.id, &decision.constituency, words).short();
@@ -96,7 +96,7 @@ fn settled_ties(record: &Record, first: &str, words: &Words) -> Vec<String> {
         if decision.question == QuestionKind::Reading || decision.among.iter().any(is_in_headline) {
             return None;
         }
-        let key = if decision.by == DecisionKind::Lot { "stand-lot" } else { "stand-ruling" };
+        let key = if decision.by == DecisionKind::Lot { key!("stand-lot") } else { key!("stand-ruling") };
         let sentence = words.say(key, &names.option_values(&decision.among));
         let place = titles::place(&record.election, contest, &decision.constituency, words);
         Some(if outcomes > 1 { format!("{place}: {sentence}") } else { sentence })
@@ -147,9 +147,9 @@ fn chamber_headline(record: &Record, chamber: &Chamber, words: &Words) -> Headli
     let values = |seats: u64| Values::default().number("seats", seats, words).number("all", chamber.all, words);
     let open = chamber.all - chamber.filled;
     let filled = match chamber.kind {
-        _ if open == 0 && chamber.is_complete => "headline-all-filled",
-        ContestKind::Custom(_) => "headline-filled",
-        _ => "headline-deputies-elected",
+        _ if open == 0 && chamber.is_complete => key!("headline-all-filled"),
+        ContestKind::Custom(_) => key!("headline-filled"),
+        _ => key!("headline-deputies-elected"),
     };
     let filled = words.say(filled, &values(chamber.filled));
     if matches!(State::of(record, None), State::Counting(_)) {
@@ -162,19 +162,19 @@ fn chamber_headline(record: &Record, chamber: &Chamber, words: &Words) -> Headli
     let first = match chamber.parties.as_slice() {
         _ if !chamber.is_complete => filled,
         [first, ..] if first.seats * 2 > chamber.all => {
-            words.say("headline-majority", &values(first.seats).text("party", &first.name))
+            words.say(key!("headline-majority"), &values(first.seats).text("party", &first.name))
         }
         _ if open > 0 || !chamber.can_rank_parties => filled,
         [first, second, ..] if first.seats == second.seats => {
             let tied =
                 chamber.parties.iter().filter(|party| party.seats == first.seats).map(|party| party.name.clone());
-            words.say("headline-no-first", &values(first.seats).names("option", tied, words))
+            words.say(key!("headline-no-first"), &values(first.seats).names("option", tied, words))
         }
-        [first, ..] => words.say("headline-most-seats", &values(first.seats).text("party", &first.name)),
+        [first, ..] => words.say(key!("headline-most-seats"), &values(first.seats).text("party", &first.name)),
         [] => filled,
     };
     let others = open.saturating_sub(chamber.vacant + chamber.runoffs.len() as u64);
-    let others = (others > 0).then(|| words.say("stand-seats-open", &Values::default().number("seats", others, words)));
+    let others = (others > 0).then(|| tr!(words, "stand-seats-open", seats = others));
     Headline { first, then: None, stand: pending_runoffs(&chamber.runoffs, words).into_iter().chain(others).collect() }
 }
 
@@ -183,9 +183,9 @@ fn pending_runoffs(places: &[String], words: &Words) -> Option<String> {
     match places.len() {
         0 => None,
         1..=MAX_NAMED => {
-            Some(words.say("stand-runoffs-in", &Values::default().names("places", places.to_vec(), words)))
+            Some(words.say(key!("stand-runoffs-in"), &Values::default().names("places", places.to_vec(), words)))
         }
-        many => Some(words.say("stand-runoffs", &Values::default().number("runoffs", many as u64, words))),
+        many => Some(tr!(words, "stand-runoffs", runoffs = many as u64)),
     }
 }
 
@@ -199,11 +199,11 @@ fn contest_sentence(
     let names = Names::new(&record.election, &contest.id, &determination.constituency, words);
     let (key, values) = match &determination.outcome {
         Outcome::Elected { elected } if names.are_answers() => {
-            ("headline-answer", Values::default().text("option", names.options(elected)))
+            (key!("headline-answer"), Values::default().text("option", names.options(elected)))
         }
-        Outcome::Elected { elected } => ("headline-office", names.option_values(elected)),
-        Outcome::Adopted => ("headline-question-adopted", Values::default()),
-        Outcome::NotAdopted => ("headline-question-not-adopted", Values::default()),
+        Outcome::Elected { elected } => (key!("headline-office"), names.option_values(elected)),
+        Outcome::Adopted => (key!("headline-question-adopted"), Values::default()),
+        Outcome::NotAdopted => (key!("headline-question-not-adopted"), Values::default()),
         _ => return None,
     };
     let place = contest.constituency(&determination.constituency).filter(|_| contest.constituencies.len() > 1);
@@ -229,7 +229,7 @@ fn multi_contest_headline(record: &Record, last: &[(&Contest, &Determination)], 
     let decided = counted.filter(|entry| seats(entry).is_some() || is_question(entry)).count();
     let values = Values::default().number("all", number(last.len()), words);
     if last.iter().any(|(contest, _)| record.progress(&contest.id).is_some()) {
-        let so_far = vec![words.say("headline-contests", &values.number("decided", number(decided), words))];
+        let so_far = vec![words.say(key!("headline-contests"), &values.number("decided", number(decided), words))];
         return if decided == 0 {
             counting_headline(words)
         } else {
@@ -244,7 +244,7 @@ fn multi_contest_headline(record: &Record, last: &[(&Contest, &Determination)], 
     };
     let each: Option<Vec<String>> = each.collect();
     if last.iter().filter(is_question).count() == last.len() {
-        let first = words.say("headline-questions", &values.number("adopted", number(adopted), words));
+        let first = words.say(key!("headline-questions"), &values.number("adopted", number(adopted), words));
         return Headline { first, then: None, stand: each.unwrap_or_default() };
     }
     let first = if let Some(each) = each {
@@ -252,15 +252,15 @@ fn multi_contest_headline(record: &Record, last: &[(&Contest, &Determination)], 
     } else if let Some(seats) =
         last.iter().map(|entry| seats(entry).filter(|_| !has_answers(entry))).sum::<Option<u64>>()
     {
-        words.say("headline-seats-decided", &values.number("seats", seats, words))
+        words.say(key!("headline-seats-decided"), &values.number("seats", seats, words))
     } else {
-        words.say("headline-contests", &values.number("decided", number(decided), words))
+        words.say(key!("headline-contests"), &values.number("decided", number(decided), words))
     };
     Headline { first, ..Headline::default() }
 }
 
 fn counting_headline(words: &Words) -> Headline {
-    Headline { first: words.plain("headline-counting"), then: None, stand: vec![words.plain("stand-counting")] }
+    Headline { first: tr!(words, "headline-counting"), then: None, stand: vec![tr!(words, "stand-counting")] }
 }
 
 /// Builds the headline for constituencies without party data, stating how many have a winner.
@@ -281,15 +281,16 @@ fn constituencies_headline(
     let values =
         Values::default().number("decided", number(decided_count), words).number("all", number(last.len()), words);
     let key = match first.kind {
-        ContestKind::Senate => "headline-senators",
-        ContestKind::MajilisConstituency | ContestKind::Maslikhat { .. } => "headline-deputies",
-        _ if decided_count == last.len() => "headline-all-constituencies",
-        _ => "headline-constituencies",
+        ContestKind::Senate => key!("headline-senators"),
+        ContestKind::MajilisConstituency | ContestKind::Maslikhat { .. } => key!("headline-deputies"),
+        _ if decided_count == last.len() => key!("headline-all-constituencies"),
+        _ => key!("headline-constituencies"),
     };
     let with = |is: fn(&Outcome) -> bool| last.iter().filter(move |(_, entry)| is(&entry.outcome));
     let waiting = titles::constituencies(with(|outcome| matches!(outcome, Outcome::Runoff { .. })), words);
     let void = titles::constituencies(with(|outcome| *outcome == Outcome::NotValid), words);
-    let void = (!void.is_empty()).then(|| words.say("stand-no-quorum", &Values::default().names("list", void, words)));
+    let void =
+        (!void.is_empty()).then(|| words.say(key!("stand-no-quorum"), &Values::default().names("list", void, words)));
     let only = last.iter().find(decided).filter(|_| decided_count == 1);
     let senator = only.and_then(|(contest, entry)| senator_sentence(record, contest, entry, words));
     Headline {
@@ -310,7 +311,7 @@ fn senator_sentence(
     let region = contest.constituency(&determination.constituency).filter(|_| contest.kind == ContestKind::Senate)?;
     let names = Names::new(&record.election, &contest.id, &region.id, words);
     let values = Values::default().text("option", names.options(elected));
-    Some(words.say("headline-senator", &values.text("region", titles::constituency(region, words))))
+    Some(words.say(key!("headline-senator"), &values.text("region", titles::constituency(region, words))))
 }
 
 /// Builds the headline for an election with a single ballot paper.
@@ -328,7 +329,7 @@ fn single_ballot_headline(
         near.as_ref().map(|near| {
             let values = Values::default().number("votes", near.votes, words);
             let key = match near.votes {
-                0 => "then-exactly",
+                0 => key!("then-exactly"),
                 _ if near.met => in_key,
                 _ => out_key,
             };
@@ -343,14 +344,14 @@ fn single_ballot_headline(
         let ranked = constituency.zip(count).map(|(constituency, count)| standing::leaders(constituency, count));
         let first = match ranked.as_deref() {
             Some([(first, votes), rest @ ..]) if *votes > 0 && rest.first().is_none_or(|(_, next)| next < votes) => {
-                words.say("headline-leading", &Values::default().text("option", names.option(first)))
+                tr!(words, "headline-leading", option = names.option(first))
             }
-            Some([(_, votes), ..]) if *votes > 0 => words.plain("headline-equal"),
-            _ => words.plain("headline-no-votes"),
+            Some([(_, votes), ..]) if *votes > 0 => tr!(words, "headline-equal"),
+            _ => tr!(words, "headline-no-votes"),
         };
         return Headline {
             first,
-            then: then("then-over-so-far", "then-short-so-far"),
+            then: then(key!("then-over-so-far"), key!("then-short-so-far")),
             stand: [Some("stand-counting"), contest.ranked_reading().map(|_| "ranked-first-only")]
                 .into_iter()
                 .flatten()
@@ -364,16 +365,16 @@ fn single_ballot_headline(
             Headline { first: outcome_text(), ..Headline::default() }
         }
         _ if is_open(determination) => {
-            Headline { first: words.plain("headline-open"), then: None, stand: vec![outcome_text()] }
+            Headline { first: tr!(words, "headline-open"), then: None, stand: vec![outcome_text()] }
         }
         Outcome::Seats { seats, vacant } => {
             let all = seats.iter().map(ListSeats::taken).sum::<u64>() + vacant;
             let mut won: Vec<_> = seats.iter().filter(|list| list.seats > 0).collect();
-            won.sort_by_key(|list| std::cmp::Reverse(list.taken()));
+            won.compact_sort_by_key(|list| std::cmp::Reverse(list.taken()));
             let Some(first) = won.first() else { return Headline { first: outcome_text(), ..Headline::default() } };
             let values = Values::default().number("seats", first.taken(), words).number("all", all, words);
             let (tied, behind) = won.split_at(won.partition_point(|list| list.taken() == first.taken()));
-            let key = if tied.len() > 1 { "headline-no-first" } else { "headline-seats" };
+            let key = if tied.len() > 1 { key!("headline-no-first") } else { key!("headline-seats") };
             let say = |key: &str, lists: &[&ListSeats], seats: fn(&ListSeats) -> u64| {
                 let format_list = |list: &&ListSeats| {
                     format!("{}\u{a0}— {}", names.option(&list.option), numbers::whole(seats(list), words.language()))
@@ -381,28 +382,28 @@ fn single_ballot_headline(
                 let items: Vec<_> = lists.iter().filter(|list| seats(list) > 0).map(format_list).collect();
                 (!items.is_empty()).then(|| words.say(key, &Values::default().text("list", items.join(", "))))
             };
-            let others = say("stand-others", behind, ListSeats::taken);
-            let vacant = say("stand-vacant", &won, |list| list.vacant);
+            let others = say(key!("stand-others"), behind, ListSeats::taken);
+            let vacant = say(key!("stand-vacant"), &won, |list| list.vacant);
             let below = determination
                 .steps
                 .iter()
                 .filter(|step| ["list-below-bar", "own-bar-missed"].contains(&step.key.as_str()))
                 .count();
             let below = u64::try_from(below).unwrap_or(0);
-            let below = (below > 0).then(|| words.say("stand-below", &Values::default().number("lists", below, words)));
+            let below = (below > 0).then(|| tr!(words, "stand-below", lists = below));
             Headline {
                 first: words
                     .say(key, &values.names("option", tied.iter().map(|list| names.option(&list.option)), words)),
-                then: then("then-in", "then-out"),
+                then: then(key!("then-in"), key!("then-out")),
                 stand: others.into_iter().chain(vacant).chain(below).collect(),
             }
         }
         Outcome::Elected { elected } => {
             let key = match (contest.kind == ContestKind::President, wording::is_won_by_lot(determination)) {
-                (true, false) => "headline-president",
-                (true, true) => "headline-president-by-lot",
-                (false, false) => "headline-elected",
-                (false, true) => "headline-elected-by-lot",
+                (true, false) => key!("headline-president"),
+                (true, true) => key!("headline-president-by-lot"),
+                (false, false) => key!("headline-elected"),
+                (false, true) => key!("headline-elected-by-lot"),
             };
             let first = match elected.as_slice() {
                 [winner] if !names.are_answers() => {
@@ -410,14 +411,14 @@ fn single_ballot_headline(
                 }
                 _ => outcome_text(),
             };
-            Headline { first, then: then("then-over-half", "then-short-of-half"), stand: Vec::new() }
+            Headline { first, then: then(key!("then-over-half"), key!("then-short-of-half")), stand: Vec::new() }
         }
         Outcome::Runoff { between } => {
-            let first = words.say("headline-runoff", &names.option_values(between));
-            Headline { first, then: then("then-over-half", "then-short-of-half"), stand: Vec::new() }
+            let first = words.say(key!("headline-runoff"), &names.option_values(between));
+            Headline { first, then: then(key!("then-over-half"), key!("then-short-of-half")), stand: Vec::new() }
         }
-        Outcome::Adopted => Headline { first: words.plain("headline-adopted"), ..Headline::default() },
-        Outcome::NotValid => Headline { first: words.plain("headline-no-quorum"), ..Headline::default() },
+        Outcome::Adopted => Headline { first: tr!(words, "headline-adopted"), ..Headline::default() },
+        Outcome::NotValid => Headline { first: tr!(words, "headline-no-quorum"), ..Headline::default() },
         _ => Headline { first: outcome_text(), ..Headline::default() },
     }
 }

@@ -11,7 +11,7 @@ use crate::view::assumptions;
 use crate::view::mappings::MappingsView;
 use crate::view::titles::place;
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, numbers};
+use saylau_i18n::{Values, Words, key, numbers, tr};
 use saylau_record::record::{FindingsRecord, Record};
 use saylau_record::secrecy::DEFINITION;
 
@@ -99,7 +99,7 @@ impl InputsView {
         let assumed = assumptions::lines(record, words);
         let is_clean = assumed.is_empty() && !assumptions::has_flags(record);
         Self {
-            none: words.plain(if is_clean { "findings-none" } else { "findings-no-warnings" }),
+            none: words.plain(if is_clean { key!("findings-none") } else { key!("findings-no-warnings") }),
             assumed,
             basis: assumptions::basis(record, words),
             acceptances: acceptance_rows(record, words),
@@ -125,20 +125,17 @@ impl InputsView {
         let found: u64 = findings.counts.iter().map(|count| count.found).fold(0, u64::saturating_add);
         let listed = u64::try_from(findings.listed.len()).unwrap_or(u64::MAX);
         let whole = |number: u64| numbers::whole(number, words.language());
-        let unlisted = (found > listed).then(|| {
-            let values = Values::default().number("listed", listed, words).number("found", found, words);
-            words.say("findings-unlisted", &values)
-        });
+        let unlisted = (found > listed).then(|| tr!(words, "findings-unlisted", listed, found));
         let rows = findings.rows_set_aside;
         let set_aside = Values::default().number("rows", rows, words);
         Self {
             assumed: Vec::new(),
             basis: String::new(),
             counts: count_rows(findings, words),
-            none: words.plain("findings-none"),
+            none: tr!(words, "findings-none"),
             listed: listed_rows(findings, election, words),
             unlisted,
-            rows_set_aside: (rows > 0).then(|| words.say("rows-set-aside", &set_aside)),
+            rows_set_aside: (rows > 0).then(|| words.say(key!("rows-set-aside"), &set_aside)),
             acceptances: Vec::new(),
             decisions: Vec::new(),
             parameters: Vec::new(),
@@ -153,7 +150,7 @@ impl InputsView {
                     set_aside: whole(source.rows_set_aside),
                     bytes: if source.sha256.is_empty() { "–".to_owned() } else { whole(source.bytes) },
                     sha256: if source.sha256.is_empty() {
-                        words.plain("digest-withheld")
+                        tr!(words, "digest-withheld")
                     } else {
                         source.sha256.clone()
                     },
@@ -172,7 +169,8 @@ fn count_rows(findings: &FindingsRecord, words: &Words) -> Vec<FindingRow> {
     let row = |count: &saylau_record::record::FindingCount| {
         let class = findings_csv::severity_name(count.severity);
         let format_count = |key: &str, found: u64| words.say(key, &Values::default().number("found", found, words));
-        let accepted = (count.accepted > 0).then(|| format!(" · {}", format_count("found-accepted", count.accepted)));
+        let accepted =
+            (count.accepted > 0).then(|| format!(" · {}", format_count(key!("found-accepted"), count.accepted)));
         FindingRow {
             said: format_count(&format!("found-{class}"), count.found) + &accepted.unwrap_or_default(),
             class,
@@ -228,8 +226,8 @@ fn acceptance_rows(record: &Record, words: &Words) -> Vec<AcceptanceRow> {
 pub(crate) fn decision_row(election: &Election, decision: &RecordedDecision, words: &Words) -> DecisionRow {
     let names = Names::new(election, &decision.contest, &decision.constituency, words);
     let kind = match decision.by {
-        DecisionKind::Lot => "decision-lot",
-        DecisionKind::Ruling => "decision-ruling",
+        DecisionKind::Lot => key!("decision-lot"),
+        DecisionKind::Ruling => key!("decision-ruling"),
     };
     let contest = election.contest(&decision.contest);
     DecisionRow {
@@ -250,7 +248,7 @@ fn parameter_rows(record: &Record, words: &Words) -> Vec<ParameterRow> {
         source: parameter.source.clone(),
     };
     let quorum = record.election.quorum().map(|quorum| ParameterRow {
-        name: words.plain("parameter-own-quorum"),
+        name: tr!(words, "parameter-own-quorum"),
         value: quorum.written(),
         from: numbers::date(record.election.date, words.language()),
         source: DEFINITION.to_owned(),

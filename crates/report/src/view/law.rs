@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_i18n::{Values, Words, citation, numbers, wording};
+use saylau_i18n::{Values, Words, citation, key, numbers, tr, wording};
 use saylau_record::record::Record;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::finding::Code;
@@ -15,7 +15,7 @@ const FIRST_WORDING: i16 = 1998;
 /// Returns the label `Law` or `CustomRule`, and a line for each act or for the custom rule.
 pub(crate) fn row(record: &Record, words: &Words) -> (String, Vec<String>) {
     if record.is_all_custom() {
-        return (words.plain("row-rule"), custom_rule_lines(record, words));
+        return (tr!(words, "row-rule"), custom_rule_lines(record, words));
     }
     let mut by_act: BTreeMap<Act, Vec<Citation>> = BTreeMap::new();
     for cited in citations(record) {
@@ -23,9 +23,9 @@ pub(crate) fn row(record: &Record, words: &Words) -> (String, Vec<String>) {
     }
     let mut lines: Vec<String> = by_act.iter().map(|(act, cited)| format_act(record, *act, cited, words)).collect();
     if lines.is_empty() {
-        lines.push(words.say("text-edition", &edition_date_values(record, words)));
+        lines.push(words.say(key!("text-edition"), &edition_date_values(record, words)));
     }
-    (words.plain("row-law"), lines)
+    (tr!(words, "row-law"), lines)
 }
 
 /// Like [`row`], but returns full sentences for a document.
@@ -43,7 +43,7 @@ pub(crate) fn edition_in_force(record: &Record) -> Option<&'static str> {
 
 /// Returns a sentence that names the edition in force on the day of voting, if a different one was applied.
 pub(crate) fn other_edition(record: &Record, words: &Words) -> Option<String> {
-    Some(words.say("text-other-edition", &Values::default().text("name", edition_in_force(record)?)))
+    Some(tr!(words, "text-other-edition", name = edition_in_force(record)?))
 }
 
 /// Returns `true` if a step cites an article of the Law on Elections whose wording on that day is not available.
@@ -69,10 +69,10 @@ fn format_act(record: &Record, act: Act, cited: &[Citation], words: &Words) -> S
     let constitutional = record.edition.parameters.iter().filter(|entry| entry.citation.act == Act::Constitution);
     let name = match act {
         Act::Constitution if constitutional.map(|entry| entry.from.year()).max() == Some(FIRST_WORDING) => {
-            words.plain("act-amended-1998")
+            tr!(words, "act-amended-1998")
         }
         Act::Constitution2026 => name.to_owned(),
-        _ => words.say("act-as-of", &edition_date_values(record, words).text("act", name)),
+        _ => words.say(key!("act-as-of"), &edition_date_values(record, words).text("act", name)),
     };
     format!("{name}, {articles}")
 }
@@ -90,7 +90,7 @@ fn custom_rule_lines(record: &Record, words: &Words) -> Vec<String> {
     let mut rules = record.election.contests.iter().filter_map(rule).collect::<BTreeSet<_>>().into_iter();
     match (rules.next(), rules.next()) {
         (Some(rule), None) => rule.iter().map(|sentence| format!("{sentence}.")).collect(),
-        _ => vec![words.plain("text-rules")],
+        _ => vec![tr!(words, "text-rules")],
     }
 }
 
@@ -102,15 +102,15 @@ pub(crate) fn describe_rule(contest: &Contest, rule: &CustomRule, words: &Words)
     let seats = contest.constituencies.iter().map(|entry| entry.seats.unwrap_or(seats)).fold(0, u64::saturating_add);
     let mut sentences =
         vec![wording::capitalize(&wording::rule(&CustomRule::PartyList { seats, bar, base, method }, words))];
-    sentences.extend((contest.constituencies.len() > 1).then(|| words.plain("rule-in-constituencies")));
-    sentences.extend(contest.has_national_threshold().then(|| words.plain("rule-threshold-in-nation")));
+    sentences.extend((contest.constituencies.len() > 1).then(|| tr!(words, "rule-in-constituencies")));
+    sentences.extend(contest.has_national_threshold().then(|| tr!(words, "rule-threshold-in-nation")));
     for (name, threshold) in contest.lists.list_thresholds() {
         let list = contest.constituencies.iter().flat_map(|entry| &entry.options).find(|option| option.is_called(name));
         let values = Values::default().text("list", list.map_or(name, |list| list.name.get(words.language())));
         sentences.push(if threshold.exempts() {
-            words.say("rule-list-exempt", &values)
+            words.say(key!("rule-list-exempt"), &values)
         } else {
-            words.say("rule-list-threshold", &values.text("bar", wording::threshold(threshold, words)))
+            words.say(key!("rule-list-threshold"), &values.text("bar", wording::threshold(threshold, words)))
         });
     }
     sentences

@@ -3,12 +3,13 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use saylau_i18n::{Words, numbers};
+use saylau_i18n::{Words, key, numbers, tr};
 use saylau_record::record::Record;
 use saylau_tally::election::{Contest, ContestKind, Role};
 use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Comparison, ListSeats};
 use saylau_tally::rules::CustomRule;
+use saylau_tally::sort::CompactSort;
 
 use crate::terminal::summary;
 use crate::view::contest::{self, ConstituencyView, OptionRow};
@@ -65,7 +66,7 @@ impl<'r> ListTotals<'r> {
             }
         }
         let mut totals: Vec<Total> = totals.into_values().collect();
-        totals.sort_by_key(|total| Reverse((total.is_list, total.seats > 0, total.votes)));
+        totals.compact_sort_by_key(|total| Reverse((total.is_list, total.seats > 0, total.votes)));
         Some(Self { totals, base, base_line: contest::base_line(record, contest, first, base, words) })
     }
 
@@ -81,12 +82,12 @@ impl<'r> ListTotals<'r> {
             shortfall: total
                 .threshold
                 .filter(|_| contest.has_national_threshold())
-                .and_then(|comparison| shortfall_note("mark-short", comparison, words)),
+                .and_then(|comparison| shortfall_note(key!("mark-short"), comparison, words)),
             won: total.seats > 0,
             ..OptionRow::default()
         };
         ConstituencyView {
-            place: words.plain("all-constituencies"),
+            place: tr!(words, "all-constituencies"),
             base: Some(self.base_line.clone()),
             options: self.totals.iter().map(row).collect(),
             seats: true,

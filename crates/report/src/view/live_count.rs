@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Words, citation, numbers};
+use saylau_i18n::{Words, citation, numbers, tr};
 use saylau_record::record::Record;
 use saylau_tally::election::{Constituency, Contest, Role};
 use saylau_tally::expected::{Expected, MissingStation, StatedBy};
@@ -158,10 +158,8 @@ impl Race {
             missing: Vec::new(),
             rest: Rest::AllIn,
             lines: lines.collect(),
-            lead: count.map_or_else(
-                || words.plain("leads-not-reported"),
-                |count| standing::describe_lead(paper, count, words),
-            ),
+            lead: count
+                .map_or_else(|| tr!(words, "leads-not-reported"), |count| standing::describe_lead(paper, count, words)),
             outcome: determination.outcome.clone(),
             said: wording::outcome(determination, &names, words),
             against_all: against_all.map(|flag| wording::step(flag, &names, words)),

@@ -2,10 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Values, Words, key, tr};
 use saylau_record::record::Record;
 use saylau_tally::finding::Code;
 use saylau_tally::parts::PartAcceptance;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, visible};
 
 use crate::findings_csv;
@@ -36,7 +37,7 @@ pub(crate) fn accepted_rows(record: &Record, words: &Words) -> Vec<AcceptedRow> 
             .filter(|_| election.contests.len() > 1);
         let heading = words.heading(&format!("finding-{}", acceptance.finding.code));
         let details = if acceptance.unlisted > 0 {
-            words.say("below-unlisted", &Values::default().number("more", acceptance.unlisted, words))
+            tr!(words, "below-unlisted", more = acceptance.unlisted)
         } else {
             findings_csv::message(&acceptance.finding, Some(election), words)
         };
@@ -51,7 +52,7 @@ pub(crate) fn accepted_rows(record: &Record, words: &Words) -> Vec<AcceptedRow> 
         }
     };
     let mut rows: Vec<_> = record.parts.acceptances.iter().map(row).collect();
-    rows.sort_by(|a, b| a.part.cmp(&b.part));
+    rows.compact_sort_by(|a, b| a.part.cmp(&b.part));
     rows
 }
 
@@ -71,7 +72,7 @@ pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
     let corrected: BTreeSet<&str> =
         record.parts.corrections.iter().map(|entry| entry.part.as_str()).chain(withheld).collect();
     let accepted: BTreeSet<&str> = others.into_iter().map(|entry| entry.part.as_str()).collect();
-    for (key, parts) in [("below-corrected", corrected), ("below-accepted", accepted)] {
+    for (key, parts) in [(key!("below-corrected"), corrected), (key!("below-accepted"), accepted)] {
         if !parts.is_empty() {
             lines.push(words.say(key, &Values::default().text("list", Vec::from_iter(parts).join(", "))));
         }

@@ -7,6 +7,7 @@ use crate::view::accounts::sum_counts;
 use saylau_tally::count::{Account, ContestSums, Count};
 use saylau_tally::election::{Contest, Role};
 use saylau_tally::outcome::{Comparison, Determination, Outcome};
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use crate::view::contest::{self, ballot_order};
@@ -15,9 +16,9 @@ use crate::view::palette::Palette;
 use crate::view::regions::{base, base_is_all_ballots};
 use crate::view::standing;
 use crate::view::tiles::{self, Tile};
-use saylau_i18n::Words;
 use saylau_i18n::numbers;
 use saylau_i18n::wording::Names;
+use saylau_i18n::{Words, tr};
 use saylau_record::record::Record;
 
 /// The map of a contest, with all its display modes.
@@ -82,14 +83,14 @@ impl MapView {
         };
         let mut modes = Vec::new();
         if record.progress(&contest.id).is_some() {
-            modes.extend(draw(words.plain("map-reported"), &reported));
+            modes.extend(draw(tr!(words, "map-reported"), &reported));
         }
         modes.extend(
             only.and_then(|only| vote_modes(record, contest, sums, only, &places, palette, words))
                 .into_iter()
                 .flatten(),
         );
-        modes.extend(draw(words.plain("column-turnout"), &turnout));
+        modes.extend(draw(tr!(words, "column-turnout"), &turnout));
         (!modes.is_empty()).then_some(Self { modes })
     }
 }
@@ -98,7 +99,7 @@ impl Mode {
     /// Returns the regions by decreasing share.
     pub(crate) fn ranked(&self) -> Vec<&TileView> {
         let mut tiles: Vec<_> = self.tiles.iter().collect();
-        tiles.sort_by_key(|tile| std::cmp::Reverse(tile.fill));
+        tiles.compact_sort_by_key(|tile| std::cmp::Reverse(tile.fill));
         tiles
     }
 
@@ -175,7 +176,7 @@ fn vote_modes(
         let most = order.iter().map(|index| count.votes[*index]).max().unwrap_or(0);
         let leading: Vec<usize> = order.into_iter().filter(|index| most > 0 && count.votes[*index] == most).collect();
         let [leader] = leading.as_slice() else {
-            return (None, TileView { beside: words.plain("map-tie"), ..empty });
+            return (None, TileView { beside: tr!(words, "map-tie"), ..empty });
         };
         let colour = palette.option(contest, constituency, nation, &constituency.options[*leader].id);
         let base = base(count, all).unwrap_or(0);
@@ -194,7 +195,7 @@ fn vote_modes(
     leaders.dedup();
     if leaders.len() > 1 && !matches!(only.outcome, Outcome::Adopted | Outcome::NotAdopted) {
         let legend = leaders.iter().map(|(colour, leader)| (format!("tint p{colour}"), option_name(leader))).collect();
-        modes.push(Mode { name: words.plain("column-leader"), tiles, legend });
+        modes.push(Mode { name: tr!(words, "column-leader"), tiles, legend });
     }
     Some(modes)
 }

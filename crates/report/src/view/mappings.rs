@@ -8,8 +8,8 @@ use saylau_tally::mapping::{Column, Layout, Mapping};
 use saylau_tally::text::Id;
 
 use crate::view::titles;
-use saylau_i18n::numbers;
 use saylau_i18n::{Values, Words};
+use saylau_i18n::{key, numbers, tr};
 use saylau_record::record::Record;
 
 /// The maximum number of mappings on the page. The record has all of them.
@@ -52,7 +52,7 @@ impl MappingsView {
         let values = Values::default().number("shown", whole(MAX_MAPPINGS), words).number("all", whole(all), words);
         Self {
             mappings: shown.map(|(number, mapping)| mapping_view(record, whole(number), mapping, words)).collect(),
-            more: (all > MAX_MAPPINGS).then(|| words.say("mappings-more", &values)),
+            more: (all > MAX_MAPPINGS).then(|| words.say(key!("mappings-more"), &values)),
         }
     }
 }
@@ -72,7 +72,7 @@ fn mapping_view(record: &Record, number: u64, mapping: &Mapping, words: &Words) 
     }
     for (contest, column) in &mapping.constituencies {
         rows.push(row(
-            words.plain("meaning-constituency"),
+            tr!(words, "meaning-constituency"),
             contest.as_str(),
             describe_column(column, mapping.layout, words),
         ));
@@ -116,7 +116,7 @@ fn describe_files(record: &Record, number: u64, words: &Words) -> String {
         0 => named,
         more => {
             let more = numbers::whole(u64::try_from(more).unwrap_or(u64::MAX), words.language());
-            words.say("mapping-files", &Values::default().text("named", named).text("more", more))
+            tr!(words, "mapping-files", named, more)
         }
     }
 }
@@ -131,29 +131,28 @@ fn notes(record: &Record, mapping: &Mapping, words: &Words) -> Vec<String> {
             .election
             .contest(id)
             .map_or_else(|| id.to_string(), |contest| titles::contest(&record.election, contest, words));
-        let values = Values::default().text("contest", contest).text("called", title);
-        notes.push(words.say("mapping-contest", &values));
+        notes.push(tr!(words, "mapping-contest", contest, called = title));
     }
     for condition in &mapping.only {
         let texts = condition.values.iter().map(|text| quote(text, words)).collect::<Vec<_>>().join(", ");
         let column = describe_column(&condition.column, mapping.layout, words);
-        notes.push(words.say("mapping-where", &Values::default().text("column", column).text("texts", texts)));
+        notes.push(tr!(words, "mapping-where", column, texts));
     }
-    notes.extend(mapping.check.then(|| words.plain("mapping-check")));
+    notes.extend(mapping.check.then(|| tr!(words, "mapping-check")));
     notes
 }
 
 fn quote(text: &str, words: &Words) -> String {
-    words.say("mapping-text", &Values::default().text("text", saylau_tally::text::visible(text)))
+    tr!(words, "mapping-text", text = saylau_tally::text::visible(text))
 }
 
 /// Describes a column. In a table with one column per station, it is described as a row.
 fn describe_column(column: &Column, layout: Layout, words: &Words) -> String {
     if let Some(part) = &column.file {
         let label = words.plain(match part.as_str() {
-            "folder" => "mapping-folder",
-            "sheet" => "mapping-sheet",
-            _ => "mapping-name",
+            "folder" => key!("mapping-folder"),
+            "sheet" => key!("mapping-sheet"),
+            _ => key!("mapping-name"),
         });
         return match &column.pattern {
             Some(pattern) => format!("{label}: {pattern}"),
@@ -162,7 +161,7 @@ fn describe_column(column: &Column, layout: Layout, words: &Words) -> String {
     }
     let header = column.header.as_deref().map(|header| quote(header, words));
     let position = column.position.map(|position| {
-        let key = if layout == Layout::Columns { "mapping-row" } else { "mapping-column" };
+        let key = if layout == Layout::Columns { key!("mapping-row") } else { key!("mapping-column") };
         words.say(key, &Values::default().number("position", position, words))
     });
     header.into_iter().chain(position).collect::<Vec<_>>().join(", ")

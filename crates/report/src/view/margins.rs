@@ -11,7 +11,7 @@ use saylau_tally::text::Id;
 
 use crate::view::list_results::ListResults;
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Values, Words, key, tr};
 
 /// The lead of one option over another.
 pub(crate) struct Lead<'r> {
@@ -40,7 +40,7 @@ impl<'r> Lead<'r> {
     }
 
     pub(crate) fn describe(&self, names: &Names, words: &Words) -> String {
-        let key = if self.last_seat { "close-last-seat" } else { "close-ahead" };
+        let key = if self.last_seat { key!("close-last-seat") } else { key!("close-ahead") };
         let values =
             Values::default().text("first", names.option(self.first)).text("second", names.option(self.second));
         words.say(key, &values.number("votes", self.votes, words))
@@ -74,19 +74,17 @@ pub(crate) fn describe_closest(
             .and_then(|votes| distance_to_threshold(determination, option, votes))
             .map(|(met, votes)| {
                 let values = Values::default().text("option", names.option(option)).number("votes", votes, words);
-                (votes, words.say(if met { "close-over-bar" } else { "close-below-bar" }, &values))
+                (votes, words.say(if met { key!("close-over-bar") } else { key!("close-below-bar") }, &values))
             }),
         Change::Seat { .. } | Change::Regions | Change::Quorum | Change::Nobody => None,
     };
     let then = Values::default()
         .number("ballots", margin.ballots, words)
         .text("change", describe_alternative(&determination.outcome, margin, names, words));
-    let then = words.say("close-would", &then);
+    let then = words.say(key!("close-would"), &then);
     match lead {
-        Some((votes, lead)) => {
-            (Some(votes), words.say("close-line", &Values::default().text("lead", lead).text("then", then)))
-        }
-        None => (None, words.say("sentence", &Values::default().text("text", then))),
+        Some((votes, lead)) => (Some(votes), tr!(words, "close-line", lead, then)),
+        None => (None, tr!(words, "sentence", text = then)),
     }
 }
 
@@ -110,33 +108,32 @@ fn describe_alternative(before: &Outcome, margin: &Margin, names: &Names, words:
             let already = if let Outcome::Elected { elected } = before { &elected[..] } else { &[] };
             let new: Vec<Id> = elected.iter().filter(|winner| !already.contains(winner)).cloned().collect();
             options(
-                if names.are_answers() { "would-answer" } else { "would-elect" },
+                if names.are_answers() { key!("would-answer") } else { key!("would-elect") },
                 if new.is_empty() { elected } else { &new },
             )
         }
-        Outcome::Runoff { between } => options("would-runoff", between),
-        Outcome::RepeatElection => words.plain("would-repeat"),
-        Outcome::NotElected => words.plain("would-elect-nobody"),
+        Outcome::Runoff { between } => options(key!("would-runoff"), between),
+        Outcome::RepeatElection => tr!(words, "would-repeat"),
+        Outcome::NotElected => tr!(words, "would-elect-nobody"),
         Outcome::Seats { seats, .. } => {
             let moved = if let Outcome::Seats { seats: were, .. } = before { moved_seat(were, seats) } else { None };
             match moved {
                 Some((from, to)) => {
-                    let values = Values::default().text("from", names.option(from)).text("to", names.option(to));
-                    words.say("would-move-seat", &values)
+                    tr!(words, "would-move-seat", from = names.option(from), to = names.option(to))
                 }
-                None => words.say("would-seats", &Values::default().text("list", wording::seats(seats, names))),
+                None => tr!(words, "would-seats", list = wording::seats(seats, names)),
             }
         }
-        Outcome::NotDistributed => words.plain("would-no-list"),
-        Outcome::NotValid => words.plain("would-not-valid"),
-        Outcome::Adopted => words.plain("would-adopt"),
-        Outcome::NotAdopted => words.plain("would-reject"),
+        Outcome::NotDistributed => tr!(words, "would-no-list"),
+        Outcome::NotValid => tr!(words, "would-not-valid"),
+        Outcome::Adopted => tr!(words, "would-adopt"),
+        Outcome::NotAdopted => tr!(words, "would-reject"),
         // A question of interpretation or a missing figure is not a tie.
         Outcome::Unresolved { question } => match question.kind {
-            QuestionKind::Reading | QuestionKind::MissingFigure => words.plain("would-open"),
-            _ => words.plain("would-tie"),
+            QuestionKind::Reading | QuestionKind::MissingFigure => tr!(words, "would-open"),
+            _ => tr!(words, "would-tie"),
         },
-        Outcome::Leads { .. } | Outcome::Figures => words.plain("would-change"),
+        Outcome::Leads { .. } | Outcome::Figures => tr!(words, "would-change"),
     }
 }
 

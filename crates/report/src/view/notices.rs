@@ -1,6 +1,6 @@
 //! The sentences at the top of a result that name its annulments, withdrawals and corrections.
 
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Values, Words, key};
 use saylau_record::record::Record;
 use saylau_tally::election::{Constituency, Contest, Role, Round};
 use saylau_tally::text::{Id, visible};
@@ -28,9 +28,9 @@ pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
         made.chain(corrections.withheld.iter().map(|withheld| withheld.row.to_string()))
     });
     let lists = [
-        ("notice-withdrawn", first_names(before_vote)),
-        ("notice-dropped-out", first_names(before_runoff)),
-        ("notice-corrected", first_names(corrected)),
+        (key!("notice-withdrawn"), first_names(before_vote)),
+        (key!("notice-dropped-out"), first_names(before_runoff)),
+        (key!("notice-corrected"), first_names(corrected)),
     ];
     let lists = lists.into_iter().filter(|(_, list)| !list.is_empty());
     let lines = lists.map(|(key, list)| words.say(key, &Values::default().text("list", visible(&list))));

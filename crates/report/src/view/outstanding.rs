@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Values, Words, key, tr};
 use saylau_tally::count::ContestSums;
 use saylau_tally::election::{Contest, Election};
 use saylau_tally::expected::Expected;
@@ -90,10 +90,10 @@ fn describe(
     let silent = silent.into_iter().map(|((_, name), _)| name).collect();
     let begun = begun.into_iter().map(|((_, name), (_, stations))| format!("{name} ({stations})")).collect();
     let sentences = [
-        ("outstanding-places", silent),
-        ("outstanding-partly", begun),
-        ("outstanding-stations", unplaced),
-        ("outstanding-rejected", rejected),
+        (key!("outstanding-places"), silent),
+        (key!("outstanding-partly"), begun),
+        (key!("outstanding-stations"), unplaced),
+        (key!("outstanding-rejected"), rejected),
     ];
     let sentences = sentences.into_iter().filter(|(_, names)| !names.is_empty());
     sentences.map(|(key, names)| sentence(key, names, words)).collect::<Vec<_>>().join(" ")
@@ -102,7 +102,7 @@ fn describe(
 fn sentence(key: &str, mut names: Vec<String>, words: &Words) -> String {
     if names.len() > MAX_NAMED {
         let more = names.split_off(MAX_NAMED - 1).len() as u64;
-        names.push(words.say("outstanding-more", &Values::default().number("more", more, words)));
+        names.push(tr!(words, "outstanding-more", more));
     }
     words.say(key, &Values::default().names("places", names, words))
 }

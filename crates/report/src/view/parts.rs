@@ -1,6 +1,6 @@
 //! The summary table: a row for each lower commission, and the total.
 
-use saylau_i18n::{Words, numbers};
+use saylau_i18n::{Words, numbers, tr};
 use saylau_record::places::are_stations;
 use saylau_record::record::Record;
 use saylau_tally::count::{Account, Count};
@@ -35,7 +35,7 @@ impl PartsTable {
             return None;
         }
         let total = record.count_of(&contest.id, &paper.id)?;
-        counts.push((words.plain("parts-total"), total));
+        counts.push((tr!(words, "parts-total"), total));
         // Omit assumed figures, since the commission signs this table.
         let is_assumed = |account| {
             matches!(account, Account::Invalid | Account::InBoxes) && assumptions::lacks_invalid(record, contest)
@@ -54,8 +54,8 @@ impl PartsTable {
                 figures.map(|figure| figure.map_or("–".to_owned(), |sum| numbers::whole(sum, words.language())));
             [name].into_iter().chain(cells).collect()
         };
-        let mut head = vec![words.plain("parts-commission")];
-        head.extend(has_stations.then(|| words.plain("column-stations")));
+        let mut head = vec![tr!(words, "parts-commission")];
+        head.extend(has_stations.then(|| tr!(words, "column-stations")));
         head.extend(lines.iter().map(|line| line.name.clone()));
         head.extend(paper.options.iter().map(|option| option.name.get(words.language()).to_owned()));
         let election = &record.election;

@@ -7,9 +7,9 @@ use crate::view::contest::{self, ballot_order};
 use crate::view::list_results::ListResults;
 use crate::view::palette::Palette;
 use crate::view::titles;
-use saylau_i18n::numbers;
+use saylau_i18n::Words;
 use saylau_i18n::wording::Names;
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{numbers, tr};
 use saylau_record::previous::{Previous, PreviousContest};
 use saylau_record::record::Record;
 
@@ -81,7 +81,7 @@ fn compare_contest(
             let share = contest::format_share(votes, base, contest::threshold(determination), words);
             match seats {
                 Some(seats) => {
-                    format!("{share}, {}", words.say("text-seats", &Values::default().number("seats", seats, words)))
+                    format!("{share}, {}", tr!(words, "text-seats", seats))
                 }
                 None => share,
             }

@@ -1,7 +1,7 @@
 //! The actual and required turnout of a vote that needs a quorum.
 
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, numbers};
+use saylau_i18n::{Words, numbers, tr};
 use saylau_tally::outcome::{Determination, Step};
 
 use crate::view::contest::threshold_votes;
@@ -27,7 +27,7 @@ impl Quorum {
             .unzip();
         let first = compared.first()?;
         Some(Self {
-            said: words.say("sentence", &Values::default().text("text", wording::capitalize(&clauses.join("; ")))),
+            said: tr!(words, "sentence", text = wording::capitalize(&clauses.join("; "))),
             share: numbers::percent_near_threshold(first.part, first.whole, first.bar, words.language()),
             fill: numbers::permille(first.part, first.whole),
             point: numbers::permille(threshold_votes(*first), first.whole),

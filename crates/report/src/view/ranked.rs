@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, numbers};
+use saylau_i18n::{Values, Words, key, numbers, tr};
 use saylau_record::record::Record;
 use saylau_tally::election::{Constituency, Contest};
 use saylau_tally::outcome::{Determination, Outcome, RankedRound, Value};
@@ -93,7 +93,7 @@ impl Ranked {
             let mark = match (won, round.eliminated.contains(id)) {
                 (true, _) => Some("ranked-mark-elected"),
                 (false, true) => Some("ranked-mark-eliminated"),
-                (false, false) => (at > 0).then_some("ranked-mark-last"),
+                (false, false) => (at > 0).then_some(key!("ranked-mark-last")),
             };
             // Fractions use the same plural form as the number two.
             let whole = if votes.is_multiple_of(method.one()) { votes / method.one() } else { 2 };
@@ -115,7 +115,7 @@ impl Ranked {
             summary: formatter.summary(first, &order),
             bars: order.iter().map(bar).collect(),
             line: numbers::permille(last.quota, length),
-            legend: words.say("ranked-legend", &Values::default().text("quota", formatter.votes(last.quota))),
+            legend: tr!(words, "ranked-legend", quota = formatter.votes(last.quota)),
             tables: formatter.table(&order).split(),
             story: determination
                 .rounds
@@ -194,11 +194,11 @@ impl RoundFormatter<'_> {
         let most = first.votes.values().copied().max().unwrap_or(0);
         let leaders: Vec<Id> = order.iter().filter(|id| votes_of(first, id) == most).map(|id| (*id).clone()).collect();
         let led = self.names.option_values(&leaders).text("votes", self.votes(most));
-        let led = words.say("ranked-led", &led);
+        let led = words.say(key!("ranked-led"), &led);
         let Outcome::Elected { elected } = &self.determination.outcome else { return led };
         let in_round = |id: &Id| {
             let values = Values::default().text("option", self.names.option(id));
-            words.say("ranked-in-round", &values.number("round", self.final_round(id).0 as u64 + 1, words))
+            words.say(key!("ranked-in-round"), &values.number("round", self.final_round(id).0 as u64 + 1, words))
         };
         elected.iter().map(in_round).chain([led]).collect::<Vec<_>>().join(" ")
     }
@@ -227,14 +227,13 @@ impl RoundFormatter<'_> {
             .iter()
             .map(|id| row(self.names.option(id), Some(id), true, &|round| round.votes.get(*id).copied()))
             .collect();
-        rows.push(row(words.plain("ranked-active"), None, false, &|round| Some(active_votes(round))));
-        rows.push(row(words.plain("ranked-quota"), None, false, &|round| Some(round.quota)));
+        rows.push(row(tr!(words, "ranked-active"), None, false, &|round| Some(active_votes(round))));
+        rows.push(row(tr!(words, "ranked-quota"), None, false, &|round| Some(round.quota)));
         for reason in rounds.iter().flat_map(|round| round.inactive.keys()).collect::<BTreeSet<_>>() {
             let name = words.plain(&format!("ranked-inactive-{}", reason.name()));
             rows.push(row(name, None, true, &|round| Some(round.inactive.get(reason).copied().unwrap_or(0))));
         }
-        let head = (1..=rounds.len() as u64)
-            .map(|number| words.say("ranked-round", &Values::default().number("round", number, words)));
+        let head = (1..=rounds.len() as u64).map(|number| tr!(words, "ranked-round", round = number));
         Table { head: head.collect(), rows }
     }
 
@@ -247,32 +246,24 @@ impl RoundFormatter<'_> {
         };
         let (with_quota, left): (Vec<Id>, Vec<Id>) =
             round.elected.iter().cloned().partition(|id| votes_of(round, id) >= round.quota);
-        let mut sentences: Vec<String> = describe_group("ranked-elected", &with_quota).into_iter().collect();
+        let mut sentences: Vec<String> = describe_group(key!("ranked-elected"), &with_quota).into_iter().collect();
         sentences.extend(self.ties(number));
-        sentences.extend(describe_group("ranked-elected-without-quota", &left));
-        sentences.extend(describe_group("ranked-eliminated", &round.eliminated));
+        sentences.extend(describe_group(key!("ranked-elected-without-quota"), &left));
+        sentences.extend(describe_group(key!("ranked-eliminated"), &round.eliminated));
         for from in order.iter().filter(|id| round.transfers.contains_key(**id) && !round.eliminated.contains(id)) {
             let surplus = self.votes(votes_of(round, from).saturating_sub(round.quota));
-            sentences.push(words.say(
-                "ranked-surplus",
-                &Values::default().text("option", self.names.option(from)).text("votes", surplus),
-            ));
+            sentences.push(tr!(words, "ranked-surplus", option = self.names.option(from), votes = surplus));
         }
         let receivers =
-            order.iter().map(|id| (id.as_str(), self.names.option(id))).chain([("", words.plain("ranked-nobody"))]);
+            order.iter().map(|id| (id.as_str(), self.names.option(id))).chain([("", tr!(words, "ranked-nobody"))]);
         let gains = receivers.filter_map(|(to, name)| {
             let got =
                 round.transfers.values().filter_map(|moved| moved.get(to)).copied().reduce(u64::saturating_add)?;
             Some(format!("{name}\u{a0}+{}", self.votes(got)))
         });
         let gains = gains.collect::<Vec<_>>().join("; ");
-        sentences
-            .extend((!gains.is_empty()).then(|| words.say("ranked-transfers", &Values::default().text("list", gains))));
-        format!(
-            "{}. {}",
-            words.say("ranked-round", &Values::default().number("round", number, words)),
-            sentences.join(" ")
-        )
+        sentences.extend((!gains.is_empty()).then(|| tr!(words, "ranked-transfers", list = gains)));
+        format!("{}. {}", tr!(words, "ranked-round", round = number), sentences.join(" "))
     }
 
     /// Describes the ties in a round, each followed by the lot or ruling that settled it.

@@ -3,11 +3,12 @@
 use saylau_tally::count::{Account, ContestSums, Count};
 use saylau_tally::election::Contest;
 use saylau_tally::outcome::Determination;
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use crate::view::contest::{format_share, region_name, threshold};
-use saylau_i18n::numbers;
-use saylau_i18n::{Values, Words};
+use saylau_i18n::Words;
+use saylau_i18n::{numbers, tr};
 use saylau_record::record::Record;
 
 /// The maximum number of option columns that fit on a sheet. `results.csv` has all options.
@@ -59,7 +60,7 @@ impl RegionTable {
         let regions = sums.regions.get(&constituency.id)?;
         let nation = sums.constituencies.get(&constituency.id)?;
         let mut order: Vec<usize> = (0..constituency.options.len()).collect();
-        order.sort_by(|a, b| nation.votes[*b].cmp(&nation.votes[*a]));
+        order.compact_sort_by(|a, b| nation.votes[*b].cmp(&nation.votes[*a]));
         order.truncate(usize::try_from(MAX_COLUMNS).unwrap_or(usize::MAX));
         let named = record.election.regions.iter().map(|region| &region.id).filter(|id| regions.contains_key(*id));
         let unnamed = regions.keys().filter(|id| record.election.regions.iter().all(|region| &region.id != *id));
@@ -90,7 +91,7 @@ impl RegionTable {
         Some(Self {
             options: order.iter().map(name).collect(),
             shortened: (order.len() < constituency.options.len())
-                .then(|| words.say("regions-shortened", &Values::default().number("columns", MAX_COLUMNS, words))),
+                .then(|| tr!(words, "regions-shortened", columns = MAX_COLUMNS)),
             pooled: pooled_note(record, &contest.id, &constituency.id, words),
             has_stations: rows.iter().any(|row| row.stations_number > 1),
             has_turnout: rows.iter().any(|row| !row.turnout.is_empty()),
@@ -103,7 +104,7 @@ impl RegionTable {
 pub(crate) fn pooled_note(record: &Record, contest: &Id, constituency: &Id, words: &Words) -> Option<String> {
     let mut merged = record.secrecy.merged.iter();
     let is_pooled = merged.any(|row| (&row.contest, &row.constituency, &row.region) == (contest, constituency, &None));
-    is_pooled.then(|| words.plain("regions-pooled"))
+    is_pooled.then(|| tr!(words, "regions-pooled"))
 }
 
 /// Returns `true` if shares are relative to all ballots rather than to the votes.

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use saylau_i18n::wording::{Names, capitalize};
-use saylau_i18n::{Values, Words, numbers};
+use saylau_i18n::{Values, Words, key, numbers, tr};
 use saylau_record::record::Record;
 use saylau_record::replaced;
 use saylau_tally::correction::Corrected;
@@ -48,9 +48,9 @@ impl ReplacementView {
             }
         }
         let totals_remark = if not_compared.is_empty() {
-            totals.is_empty().then(|| words.plain("replaced-totals-same"))
+            totals.is_empty().then(|| tr!(words, "replaced-totals-same"))
         } else {
-            Some(words.say("replaced-totals-not-compared", &Values::default().text("list", not_compared.join("; "))))
+            Some(tr!(words, "replaced-totals-not-compared", list = not_compared.join("; ")))
         };
         let protocols = comparison.protocols.iter().map(|protocol| ProtocolView::new(record, protocol, words));
         Some(Self { earlier_corrections, protocols: protocols.collect(), totals, totals_remark })
@@ -74,7 +74,7 @@ impl ProtocolView {
             [capitalize(&figure_name(&figure, &names, words)), old.unwrap_or_default(), format_value(new, words)]
         };
         let figures = current.map(|current| list_figures(record, contest, constituency, old.iter().chain([current])));
-        let mut heading = words.say("new-protocol", &Values::default().text("station", station.as_str()));
+        let mut heading = tr!(words, "new-protocol", station = station.as_str());
         if record.election.contests.len() > 1 {
             heading = format!("{heading} ({})", place_name(&record.election, contest, constituency, words));
         }
@@ -84,7 +84,7 @@ impl ProtocolView {
             .text("reason", visible(reason));
         Self {
             heading,
-            receipt: words.say("new-protocol-receipt", &receipt),
+            receipt: words.say(key!("new-protocol-receipt"), &receipt),
             lines: figures.into_iter().flatten().map(line).collect(),
             has_old: old.is_some(),
         }
@@ -100,7 +100,7 @@ fn total_rows(
     words: &Words,
 ) -> Vec<TotalRow> {
     let names = Names::new(&record.election, contest, constituency, words);
-    let stations = (words.plain("protocol-stations"), Some(old.stations), Some(new.stations));
+    let stations = (tr!(words, "protocol-stations"), Some(old.stations), Some(new.stations));
     let figures = list_figures(record, contest, constituency, [old, new].into_iter())
         .into_iter()
         .map(|figure| (figure_name(&figure, &names, words), old.get(&figure), new.get(&figure)));

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use jiff::civil::Date;
-use saylau_i18n::{Values, Words, numbers};
+use saylau_i18n::{Words, numbers, tr};
 use saylau_record::record::Record;
 use saylau_tally::election::{Contest, ContestKind, Election, Round};
 use saylau_tally::finding::Code;
@@ -68,7 +68,7 @@ pub(crate) fn format_dates(record: &Record, words: &Words) -> String {
     match seconds.filter_map(|second| runoff_date(record, second)).max().filter(|day| *day != record.election.date) {
         Some(second) => {
             let second = numbers::date(second, words.language());
-            words.say("list-and", &Values::default().text("first", first).text("last", second))
+            tr!(words, "list-and", first, last = second)
         }
         None => first,
     }

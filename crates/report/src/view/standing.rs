@@ -3,11 +3,12 @@
 use saylau_tally::count::Count;
 use saylau_tally::election::{Constituency, Contest, Role};
 use saylau_tally::outcome::{Determination, Outcome, Step};
+use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use crate::view::{rounds, status};
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Values, Words, key, tr};
 use saylau_record::record::Record;
 
 /// Describes the outcome of a constituency in one sentence, or its leader if the count is incomplete.
@@ -29,12 +30,12 @@ pub(crate) fn outcome(record: &Record, contest: &Contest, determination: &Determ
                 None => outcome,
             }
         }
-        (Some(_), None) => words.plain("leads-not-reported"),
+        (Some(_), None) => tr!(words, "leads-not-reported"),
         (Some(progress), Some(count)) => {
             let lead =
                 contest.constituency(id).map_or_default(|constituency| describe_lead(constituency, count, words));
             let ranked_note =
-                contest.ranked_reading().map_or_default(|_| format!(" {}", words.plain("ranked-first-only")));
+                contest.ranked_reading().map_or_default(|_| format!(" {}", tr!(words, "ranked-first-only")));
             format!("{}. {lead}{ranked_note}", status::progress(progress, words))
         }
     }
@@ -50,14 +51,14 @@ fn describe_first_round(
 ) -> Option<String> {
     let Outcome::Runoff { between } = &determination.outcome else { return None };
     rounds::counted_runoff(record, first, &determination.constituency)?;
-    Some(words.say("outcome-led-to-runoff", &names.option_values(between)))
+    Some(words.say(key!("outcome-led-to-runoff"), &names.option_values(between)))
 }
 
 /// Returns the options other than "against all", by decreasing votes.
 pub(crate) fn leaders<'a>(constituency: &'a Constituency, count: &Count) -> Vec<(&'a Id, u64)> {
     let options = constituency.options.iter().zip(&count.votes);
     let mut ranked: Vec<_> = options.filter(|(option, _)| option.role != Role::AgainstAll).collect();
-    ranked.sort_by_key(|(_, votes)| std::cmp::Reverse(**votes));
+    ranked.compact_sort_by_key(|(_, votes)| std::cmp::Reverse(**votes));
     ranked.into_iter().map(|(option, votes)| (&option.id, *votes)).collect()
 }
 
@@ -71,16 +72,16 @@ pub(crate) fn describe_lead(constituency: &Constituency, count: &Count, words: &
     let name = |id: &Id| constituency.option(id).map_or("", |option| option.name.get(words.language())).to_owned();
     let ranked = leaders(constituency, count);
     let Some(&(first, most)) = ranked.first().filter(|(_, votes)| *votes > 0) else {
-        return words.plain("leads-nobody");
+        return tr!(words, "leads-nobody");
     };
     let values = Values::default().number("votes", most, words);
     let equal: Vec<String> = ranked.iter().filter(|(_, votes)| *votes == most).map(|(id, _)| name(id)).collect();
     match ranked.get(1) {
-        None => words.say("leads-alone", &values.text("leader", name(first))),
-        Some((_, votes)) if *votes == most => words.say("leads-equal", &values.names("options", equal, words)),
+        None => words.say(key!("leads-alone"), &values.text("leader", name(first))),
+        Some((_, votes)) if *votes == most => words.say(key!("leads-equal"), &values.names("options", equal, words)),
         Some((second, votes)) => {
             let values = values.text("leader", name(first)).text("second", name(second));
-            words.say("leads", &values.number("ahead", most - votes, words))
+            words.say(key!("leads"), &values.number("ahead", most - votes, words))
         }
     }
 }

@@ -6,7 +6,7 @@ use saylau_tally::finding::Severity;
 use crate::view::commission_decisions::OmittedStations;
 use crate::view::{contest, titles};
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words};
+use saylau_i18n::{Values, Words, key, tr};
 use saylau_record::record::Record;
 use saylau_record::state::{Progress, State};
 
@@ -15,28 +15,27 @@ pub(crate) fn label(record: &Record, state: &State, words: &Words) -> String {
     match state {
         State::Counting(progress) => self::progress(*progress, words),
         State::OtherEdition { edition } => other_edition_label(edition, words),
-        State::Open => words.plain("state-open"),
+        State::Open => tr!(words, "state-open"),
         State::Certified { signed, members } => {
-            let values = Values::default().number("signed", *signed, words).number("members", *members, words);
-            words.say("state-certified", &values)
+            tr!(words, "state-certified", signed, members)
         }
-        State::OwnRule | State::Counted if record.provisional => words.plain("state-provisional"),
-        State::OwnRule if record.commission.is_none() => words.plain("state-unofficial"),
-        State::OwnRule | State::Counted => words.plain("state-counted"),
+        State::OwnRule | State::Counted if record.provisional => tr!(words, "state-provisional"),
+        State::OwnRule if record.commission.is_none() => tr!(words, "state-unofficial"),
+        State::OwnRule | State::Counted => tr!(words, "state-counted"),
     }
 }
 
 /// Returns the label of a result that is decided under an edition of the law that was not in force.
 pub(crate) fn other_edition_label(edition: &str, words: &Words) -> String {
-    words.say("state-other-edition", &Values::default().text("name", edition))
+    tr!(words, "state-other-edition", name = edition)
 }
 
 /// Describes how many stations have reported.
 pub(crate) fn progress(progress: Progress, words: &Words) -> String {
     let values = Values::default().number("counted", progress.counted, words);
     match progress.stations {
-        Some(stations) => words.say("state-counting", &values.number("stations", stations, words)),
-        None => words.say("state-counting-unknown", &values),
+        Some(stations) => words.say(key!("state-counting"), &values.number("stations", stations, words)),
+        None => words.say(key!("state-counting-unknown"), &values),
     }
 }
 
@@ -62,9 +61,8 @@ fn expected_station_count(record: &Record) -> Option<u64> {
 /// Describes the area covered and states that all its stations have reported. Returns `None` if that is not known.
 pub(crate) fn coverage_note(record: &Record, words: &Words) -> Option<String> {
     let part = record.election.part.as_ref();
-    let part = part.map(|part| words.say("expected-part", &Values::default().text("part", part.get(words.language()))));
-    let all_in = expected_station_count(record)
-        .map(|stations| words.say("expected-all-in", &Values::default().number("stations", stations, words)));
+    let part = part.map(|part| tr!(words, "expected-part", part = part.get(words.language())));
+    let all_in = expected_station_count(record).map(|stations| tr!(words, "expected-all-in", stations));
     part.into_iter().chain(all_in).reduce(|part, all_in| format!("{part} {all_in}")).filter(|_| !lacks_stations(record))
 }
 
@@ -74,7 +72,7 @@ pub(crate) fn reasons(record: &Record, words: &Words) -> Vec<String> {
     let (blocking, accepted) = record.findings.of_severity(Severity::Blocking);
     let open = blocking.saturating_sub(accepted);
     if open > 0 {
-        reasons.push(words.say("reason-findings", &Values::default().number("findings", open, words)));
+        reasons.push(tr!(words, "reason-findings", findings = open));
     }
     for result in &record.results {
         let Some(contest) = record.election.contest(&result.contest) else { continue };

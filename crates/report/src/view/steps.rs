@@ -3,7 +3,7 @@
 use saylau_tally::outcome::{Step, Value};
 
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, citation};
+use saylau_i18n::{Values, Words, citation, key, tr};
 
 /// A single step or a table of similar steps.
 pub(crate) enum Block {
@@ -142,10 +142,10 @@ fn comparisons(run: &[Step], names: &Names, words: &Words) -> Table<ComparisonRo
         let comparison = step.comparison.as_ref()?;
         let value = |name: &str| format_value(step, name, names, words);
         let verdict = match (step.values.contains_key("region"), comparison.met) {
-            (true, true) => "column-majority",
-            (true, false) => "column-no-majority",
-            (false, true) => "column-cleared",
-            (false, false) => "column-not-cleared",
+            (true, true) => key!("column-majority"),
+            (true, false) => key!("column-no-majority"),
+            (false, true) => key!("column-cleared"),
+            (false, false) => key!("column-not-cleared"),
         };
         Some(ComparisonRow {
             name: value(if step.values.contains_key("list") { "list" } else { "region" }),
@@ -156,8 +156,9 @@ fn comparisons(run: &[Step], names: &Names, words: &Words) -> Table<ComparisonRo
     });
     let bar = run.iter().find_map(|step| step.comparison).map(|comparison| wording::threshold(comparison.bar, words));
     let regions = run.iter().any(|step| step.values.contains_key("region"));
-    let list_caption = if run[0].key.starts_with("nation-") { "caption-nation-bar" } else { "caption-bar" };
-    let (of, caption) = if regions { ("column-region", "caption-regions") } else { ("column-list", list_caption) };
+    let list_caption = if run[0].key.starts_with("nation-") { key!("caption-nation-bar") } else { key!("caption-bar") };
+    let (of, caption) =
+        if regions { (key!("column-region"), key!("caption-regions")) } else { (key!("column-list"), list_caption) };
     let caption = bar.map_or_default(|bar| words.say(caption, &Values::default().text("bar", bar)));
     Table { citation: format_citation(run, words), of, caption, rows: rows.collect() }
 }
@@ -179,8 +180,8 @@ fn quotas(run: &[Step], names: &Names, words: &Words) -> Table<QuotaRow> {
     });
     Table {
         citation: format_citation(run, words),
-        of: "column-list",
-        caption: words.plain("caption-quotas"),
+        of: key!("column-list"),
+        caption: tr!(words, "caption-quotas"),
         rows: rows.collect(),
     }
 }
@@ -198,8 +199,8 @@ fn averages(run: &[Step], names: &Names, words: &Words) -> Table<AverageRow> {
     });
     Table {
         citation: format_citation(run, words),
-        of: "column-list",
-        caption: words.plain("caption-averages"),
+        of: key!("column-list"),
+        caption: tr!(words, "caption-averages"),
         rows: rows.collect(),
     }
 }

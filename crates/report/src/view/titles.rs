@@ -3,7 +3,7 @@
 //! A record stores the identifier in place of a missing title. Such titles are replaced with a description of what is
 //! elected.
 
-use saylau_i18n::{Values, Words, wording};
+use saylau_i18n::{Words, key, tr, wording};
 use saylau_record::record::Record;
 use saylau_tally::election::{Constituency, Contest, ContestKind, Election, Round};
 use saylau_tally::law::Edition;
@@ -29,8 +29,8 @@ pub(crate) fn election(election: &Election, words: &Words) -> String {
     match first.filter(|_| kinds().all(|key| key.is_some())) {
         None => election.title.get(words.language()).to_owned(),
         Some(first) if kinds().all(|key| key == Some(first)) => words.plain(first),
-        Some(_) if election.contests.iter().all(is_majilis) => words.plain("kind-majilis"),
-        Some(_) => words.plain("kind-several"),
+        Some(_) if election.contests.iter().all(is_majilis) => tr!(words, "kind-majilis"),
+        Some(_) => tr!(words, "kind-several"),
     }
 }
 
@@ -72,21 +72,21 @@ pub(crate) fn contest(election: &Election, contest: &Contest, words: &Words) -> 
 /// Returns the name of a contest's round, or `None` if there is only one round.
 fn round(election: &Election, contest: &Contest, words: &Words) -> Option<String> {
     match contest.round {
-        Round::First => rounds::runoff(election, contest).map(|_| words.plain("round-first")),
-        Round::Second { .. } => Some(words.plain("round-second")),
+        Round::First => rounds::runoff(election, contest).map(|_| tr!(words, "round-first")),
+        Round::Second { .. } => Some(tr!(words, "round-second")),
     }
 }
 
 fn kind_key(election: &Election, contest: &Contest) -> Option<&'static str> {
     Some(match &contest.kind {
-        ContestKind::President => "kind-president",
-        ContestKind::MajilisList if Edition::has_kurultai(election.date) => "kind-kurultai-list",
-        ContestKind::MajilisList => "kind-majilis-list",
-        ContestKind::MajilisConstituency => "kind-majilis-constituency",
-        ContestKind::Senate => "kind-senate",
-        ContestKind::Akim => "kind-akim",
-        ContestKind::Maslikhat { .. } => "kind-maslikhat",
-        ContestKind::Referendum { .. } => "kind-referendum",
+        ContestKind::President => key!("kind-president"),
+        ContestKind::MajilisList if Edition::has_kurultai(election.date) => key!("kind-kurultai-list"),
+        ContestKind::MajilisList => key!("kind-majilis-list"),
+        ContestKind::MajilisConstituency => key!("kind-majilis-constituency"),
+        ContestKind::Senate => key!("kind-senate"),
+        ContestKind::Akim => key!("kind-akim"),
+        ContestKind::Maslikhat { .. } => key!("kind-maslikhat"),
+        ContestKind::Referendum { .. } => key!("kind-referendum"),
         ContestKind::Custom(_) => return None,
     })
 }
@@ -96,9 +96,9 @@ pub(crate) fn kind(record: &Record, contest: &Contest, words: &Words) -> String 
     let election = &record.election;
     match &contest.kind {
         ContestKind::MajilisList if Edition::has_kurultai(record.edition.in_force_from) => {
-            words.plain("kind-kurultai-list")
+            tr!(words, "kind-kurultai-list")
         }
-        ContestKind::MajilisList => words.plain("kind-majilis-list"),
+        ContestKind::MajilisList => tr!(words, "kind-majilis-list"),
         ContestKind::Custom(rule) => super::law::describe_rule(contest, rule, words).join(". "),
         _ => kind_key(election, contest).map_or_default(|key| words.plain(key)),
     }
@@ -108,7 +108,7 @@ pub(crate) fn kind(record: &Record, contest: &Contest, words: &Words) -> String 
 pub(crate) fn constituency(constituency: &Constituency, words: &Words) -> String {
     let name = constituency.name.get(words.language());
     if name.bytes().all(|byte| byte.is_ascii_digit()) {
-        return words.say("constituency-number", &Values::default().text("number", name));
+        return tr!(words, "constituency-number", number = name);
     }
     name.to_owned()
 }

@@ -14,6 +14,7 @@ use crate::count::ContestSums;
 use crate::election::{ContestKind, Election, Role};
 use crate::outcome::{Determination, Outcome};
 use crate::share::Threshold;
+use crate::sort::CompactSort;
 use crate::text::Id;
 
 /// A comparison that must also hold for the paper ballots. If all assertions hold, the reported outcome is correct.
@@ -143,7 +144,7 @@ fn regional_comparisons(
         let needed = if adopted { needed } else { region_count.checked_sub(needed)?.checked_add(1)? };
         let mut leads: Vec<(i128, &RegionVote)> =
             votes.iter().filter(|vote| Threshold::MAJORITY.is_met(vote.yes, vote.base) == adopted).map(lead).collect();
-        leads.sort_by_key(|(lead, _)| Reverse(*lead));
+        leads.compact_sort_by_key(|(lead, _)| Reverse(*lead));
         leads.truncate(usize::try_from(needed).ok()?);
         let (builder, yes) = (ComparisonBuilder::on_paper(tally, determination)?, tally.with_role(Role::Yes).next()?);
         let comparison = |(_, vote): (i128, &RegionVote)| {

@@ -17,6 +17,7 @@ use crate::expected::{Expected, MissingStation};
 use crate::outcome::{Determination, Outcome};
 use crate::rules::CustomRule;
 use crate::share::Threshold;
+use crate::sort::CompactSort;
 use crate::text::Id;
 
 /// The conclusions that are certain in a constituency whose missing stations and their voter numbers are known.
@@ -106,7 +107,7 @@ fn missing_stations<'a>(
             missing.push((station.on_list?, station));
         }
     }
-    missing.sort_by(|(a, a_station), (b, b_station)| b.cmp(a).then_with(|| a_station.cmp(b_station)));
+    missing.compact_sort_by(|(a, a_station), (b, b_station)| b.cmp(a).then_with(|| a_station.cmp(b_station)));
     (!missing.is_empty()).then_some(missing)
 }
 
@@ -225,7 +226,7 @@ fn candidate_standings(
     let threshold = majority.and_then(|step| step.comparison).map(|comparison| comparison.bar);
     let has_no_ballots = determination.steps.iter().any(|step| step.key == "nobody-took-part");
     let mut contenders = tally.contenders();
-    contenders.sort_by_key(|candidate| std::cmp::Reverse(tally.votes_for(*candidate)));
+    contenders.compact_sort_by_key(|candidate| std::cmp::Reverse(tally.votes_for(*candidate)));
     let race = Race { tally, builder, contenders, outstanding };
     let standing = |candidate: usize| match threshold {
         _ if has_no_ballots => Some(Standing::Open),

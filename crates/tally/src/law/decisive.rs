@@ -13,6 +13,7 @@ use crate::count::Account;
 use crate::election::ContestKind;
 use crate::outcome::{Comparison, Determination, Outcome, Step, Value};
 use crate::share::Threshold;
+use crate::sort::CompactSort;
 use crate::text::Id;
 
 /// The comparisons that determine an outcome, with the ballot counts they apply to.
@@ -189,7 +190,7 @@ impl<'a> ComparisonBuilder<'a> {
         };
         let closest = |options: &[usize], are_holders: bool| -> Vec<usize> {
             let mut sorted = options.to_vec();
-            sorted.sort_by(|a, b| {
+            sorted.compact_sort_by(|a, b| {
                 let order = strength(a).cmp(&strength(b));
                 seats(*a).cmp(&seats(*b)).then(if are_holders { order } else { order.reverse() })
             });

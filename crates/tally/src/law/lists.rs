@@ -13,6 +13,7 @@ use crate::rules::party_list::{
 };
 use crate::rules::plurality::plurality;
 use crate::share::{Ratio, Threshold};
+use crate::sort::CompactSort;
 
 /// The rule for distributing seats among party lists.
 pub(super) struct ListRule {
@@ -98,7 +99,7 @@ impl ListRule {
             Step::new(self.admission_citation(), key).with("list", tally.id(list)).with("votes", votes)
         };
         let mut lists = tally.contenders();
-        lists.sort_by_key(|list| tally.threshold_override(*list).is_some());
+        lists.compact_sort_by_key(|list| tally.threshold_override(*list).is_some());
 
         let mut admitted = Vec::new();
         for group in lists.chunk_by(|a, b| tally.threshold_override(*a) == tally.threshold_override(*b)) {
@@ -186,7 +187,7 @@ impl ListRule {
         let earlier = result.tie.as_ref().map_or(&[][..], |tie| &tie.earlier);
         let mut extra: Vec<_> =
             result.lists.iter().filter(|list| list.extra && !earlier.contains(&list.list)).collect();
-        extra.sort_by_key(|list| (std::cmp::Reverse(list.remainder), list.list));
+        extra.compact_sort_by_key(|list| (std::cmp::Reverse(list.remainder), list.list));
         for list in extra {
             trace.add_step(
                 Step::new(self.citation.clone(), "remainder-seat")

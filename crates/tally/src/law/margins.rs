@@ -18,6 +18,7 @@ use crate::comparisons::{Change, Group, fewest_in_groups};
 use crate::count::{Account, ContestSums, Count};
 use crate::election::{Constituency, Contest, ContestKind, Election, Role, Round};
 use crate::outcome::{Determination, Outcome};
+use crate::sort::CompactSort;
 use crate::text::Id;
 
 /// The maximum number of margins reported for a constituency.
@@ -148,7 +149,7 @@ fn comparison_margins(
             candidates.push((fewest.ballots, collapsed.reach(&counts).ok()?, comparison));
         }
     }
-    candidates.sort_by(|(a, a_distance, _), (b, b_distance, _)| {
+    candidates.compact_sort_by(|(a, a_distance, _), (b, b_distance, _)| {
         a.cmp(b).then_with(|| compare_distances(*a_distance, *b_distance))
     });
     let mut reported = BTreeSet::new();

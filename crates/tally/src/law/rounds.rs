@@ -15,6 +15,7 @@ use crate::rules::Base;
 use crate::rules::majority::{Majority, Pair, majority, runoff_pair};
 use crate::rules::plurality::{Tie, plurality};
 use crate::share::Threshold;
+use crate::sort::CompactSort;
 use crate::text::Id;
 
 /// Art. 81(2), until April 2004: a sole candidate in repeat voting needs more than half of the votes. This was verified
@@ -355,7 +356,7 @@ fn decide_among(
         _ => Step::new(rule.citation.clone(), "second-round-candidates").with("options", tally.ids(candidates)),
     });
     let mut ranked = candidates.to_vec();
-    ranked.sort_by_key(|&option| Reverse(tally.votes_for(option)));
+    ranked.compact_sort_by_key(|&option| Reverse(tally.votes_for(option)));
     let [winner, other, ..] = ranked[..] else { return Ok(Outcome::NotElected) };
     if tally.votes_for(winner) == tally.votes_for(other) {
         ranked.retain(|&option| tally.votes_for(option) == tally.votes_for(winner));

@@ -11,6 +11,7 @@ mod units;
 use std::collections::BTreeMap;
 
 use jiff::civil::Date;
+use saylau_i18n::{key, tr};
 use saylau_tally::count::{Account, Count, StationCount};
 use saylau_tally::election::{Constituency, Contest, Round};
 use saylau_tally::law::ContestResult;
@@ -77,7 +78,7 @@ pub(super) fn write(source: &Source) -> Result<Option<Vec<u8>>, Error> {
         issuer: record.commission.as_ref().map_or(UNKNOWN_ISSUER, |commission| commission.name.get(Language::English)),
         issuer_abbreviation: if is_national { "KZ" } else { UNKNOWN_ISSUER },
         is_test: election.id.as_str().ends_with(REHEARSAL_SUFFIX),
-        notes: source.notes("export-weighted"),
+        notes: source.notes(key!("export-weighted")),
         sequence_start: 1,
         sequence_end: 1,
         status: source.status(),
@@ -118,7 +119,7 @@ fn last_day(record: &Record) -> Option<Date> {
 
 fn country_name<'a>(source: &Source) -> InternationalizedText<'a> {
     InternationalizedText::from_translations(
-        source.words.iter().map(|words| (words.language(), words.plain("export-country"))),
+        source.words.iter().map(|words| (words.language(), tr!(words, "export-country"))),
     )
 }
 

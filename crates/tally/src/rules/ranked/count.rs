@@ -7,6 +7,7 @@ use super::{End, Inactive, Method, Path, StvMethod, Ties};
 use crate::count::Overflow;
 use crate::election::Role;
 use crate::outcome::QuestionKind;
+use crate::sort::CompactSort;
 
 /// A ranked count that has finished or has stopped at an unresolved tie.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -207,7 +208,7 @@ impl<Lot: FnMut(&Tie) -> Option<usize>> Counter<'_, Lot> {
     }
 
     fn elect(&mut self, mut candidates: Vec<usize>) {
-        candidates.sort_by_key(|candidate| Reverse(self.votes[*candidate]));
+        candidates.compact_sort_by_key(|candidate| Reverse(self.votes[*candidate]));
         for candidate in candidates {
             self.continuing[candidate] = false;
             self.current.elected.push(candidate);
@@ -250,7 +251,7 @@ impl<Lot: FnMut(&Tie) -> Option<usize>> Counter<'_, Lot> {
             return Vec::new();
         }
         let mut ascending = self.continuing();
-        ascending.sort_by_key(|candidate| self.votes[*candidate]);
+        ascending.compact_sort_by_key(|candidate| self.votes[*candidate]);
         let (mut combined, mut batch_size) = (0, 0);
         for next in 1..ascending.len().saturating_sub(1) {
             combined += self.votes[ascending[next - 1]];
