@@ -42,10 +42,10 @@ fn verify(out: &Path) -> Run {
 
 /// Verifies with the definition that the commission published, as an outsider would.
 fn required(out: &Path) -> Run {
-    with_commission(out, &election().join("election.toml"), &["--require-signatures"])
+    verify_with_commission(out, &election().join("election.toml"), &["--require-signatures"])
 }
 
-fn with_commission(out: &Path, commission: &Path, more: &[&str]) -> Run {
+fn verify_with_commission(out: &Path, commission: &Path, more: &[&str]) -> Run {
     let words = [Path::new("verify"), out, Path::new("--commission"), commission];
     saylau(words.into_iter().chain(more.iter().map(Path::new)))
 }
@@ -130,7 +130,8 @@ fn four_of_seven_suffice_and_three_do_not() {
     let page = fs::read_to_string(out.join("report.html")).unwrap();
     assert!(page.contains("4 have signed so far."));
     let inputs = election().to_str().unwrap().to_owned();
-    let all = with_commission(&out, &election().join("election.toml"), &["--require-certified", "--inputs", &inputs]);
+    let all =
+        verify_with_commission(&out, &election().join("election.toml"), &["--require-certified", "--inputs", &inputs]);
     assert_eq!(all.code, Some(0), "{}", all.stdout);
 }
 
@@ -147,11 +148,11 @@ fn keys_from_result_alone_are_not_trusted() {
     let keys: Vec<&str> = real.lines().filter(|line| line.starts_with("key = ")).collect();
     fs::write(&published, real.replace(keys[0], "key = \"\"").replace(keys[1], keys[0]).replace("key = \"\"", keys[1]))
         .unwrap();
-    let forged = with_commission(&out, &published, &[]);
+    let forged = verify_with_commission(&out, &published, &[]);
     assert_eq!(forged.code, Some(1), "the result names another commission than the one that is known");
     assert!(forged.stdout.contains("commission.members[0].key"), "{}", forged.stdout);
     // Files inside the result are controlled by its author.
-    let own = with_commission(&out, &out.join("signatures/allowed_signers"), &["--members", "7"]);
+    let own = verify_with_commission(&out, &out.join("signatures/allowed_signers"), &["--members", "7"]);
     assert_eq!(own.code, Some(2));
     assert!(own.stderr.contains("is inside a result"), "{}", own.stderr);
 }
@@ -180,7 +181,7 @@ fn signed_result_of_other_election_is_rejected() {
     for (line, changed) in [("id = \"a-", "id = \"another-"), ("date = 2004-09-19", "date = 2004-09-20")] {
         fs::write(&other, real.replacen(line, changed, 1)).unwrap();
         assert_ne!(fs::read_to_string(&other).unwrap(), real);
-        let run = with_commission(&out, &other, &["--require-signatures"]);
+        let run = verify_with_commission(&out, &other, &["--require-signatures"]);
         assert_eq!(run.code, Some(1), "{changed}: {}", run.stdout);
         let at = format!("record.json, election.{}: expected ", line.split(' ').next().unwrap());
         assert!(run.stdout.contains(&at), "{at}: {}", run.stdout);
@@ -199,7 +200,7 @@ fn file_names_and_key_lists_cannot_spoof_output() {
     let list = scratch.path().join("list");
     let keys = fs::read_to_string(signatures.join("allowed_signers")).unwrap();
     fs::write(&list, keys.replacen("namespaces=", "valid-after=\"\u{1b}[2J\",namespaces=", 1)).unwrap();
-    let run = with_commission(&out, &list, &["--members", "7"]);
+    let run = verify_with_commission(&out, &list, &["--members", "7"]);
     assert!(run.code == Some(2) && run.stderr.contains("`<U+001B>[2J` is not a timestamp"), "{:?}", run.stderr);
 }
 
@@ -211,15 +212,15 @@ fn commission_can_be_given_by_digest_or_key_list() {
     assert_eq!(shown.code, Some(0), "{}", shown.stderr);
     assert!(shown.stdout.contains("Aigul Sarsenova, chairperson: SHA256:"), "{}", shown.stdout);
     let digest = shown.stdout.split_whitespace().last().unwrap();
-    assert_eq!(with_commission(&out, Path::new(digest), &["--require-signatures"]).code, Some(0));
-    let other = with_commission(&out, Path::new(&"0".repeat(64)), &[]);
+    assert_eq!(verify_with_commission(&out, Path::new(digest), &["--require-signatures"]).code, Some(0));
+    let other = verify_with_commission(&out, Path::new(&"0".repeat(64)), &[]);
     assert!(other.code == Some(1) && other.stdout.contains(digest), "{}", other.stdout);
     let list = scratch.path().join("allowed_signers");
     fs::copy(out.join("signatures/allowed_signers"), &list).unwrap();
-    assert_eq!(with_commission(&out, &list, &["--require-signatures", "--members", "7"]).code, Some(0));
+    assert_eq!(verify_with_commission(&out, &list, &["--require-signatures", "--members", "7"]).code, Some(0));
     // Of nine members five are a majority.
-    assert_eq!(with_commission(&out, &list, &["--require-signatures", "--members", "9"]).code, Some(1));
-    let unsaid = with_commission(&out, &list, &[]);
+    assert_eq!(verify_with_commission(&out, &list, &["--require-signatures", "--members", "9"]).code, Some(1));
+    let unsaid = verify_with_commission(&out, &list, &[]);
     assert!(unsaid.code == Some(2) && unsaid.stderr.contains("--members"), "{}", unsaid.stderr);
 }
 

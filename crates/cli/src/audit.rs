@@ -176,7 +176,7 @@ fn plan(args: &AuditArgs) -> Result<Exit, Failure> {
     print(&render_audit_plan(&audited.record, &frame, &plan, args.limit(), lang)?)?;
     if plan.draws.is_some() {
         let command = format!("saylau audit draw {}{} --seed …", shell_word(&args.result), args.to_flags());
-        write!(stdout(), "{}\n  {command}\n", Phrases::of(lang).plain(key!("audit-next")))?;
+        write!(stdout(), "{}\n  {command}\n", Phrases::of(lang).message(key!("audit-next")))?;
     }
     Ok(Exit::Success)
 }
@@ -227,7 +227,7 @@ fn assess(args: &AuditArgs, counts: &Path, draw_args: &DrawArgs) -> Result<Exit,
         resolve_terms(args, draw_args, &record)?
     } else {
         if args.risk.is_none() {
-            writeln!(stderr(), "{}", Phrases::of(args.lang.into()).plain(key!("audit-no-draw")))?;
+            writeln!(stderr(), "{}", Phrases::of(args.lang.into()).message(key!("audit-no-draw")))?;
         }
         args.terms(draw_args)
     };

@@ -176,9 +176,9 @@ fn render_message(language: Language, plan: Option<&Plan>, messages: &[String], 
     let mut lines = vec![phrases.say(key!("init-written"), &[("file", &toml)])];
     let open = plan.map_or(&[][..], |plan| &plan.open);
     if !open.is_empty() {
-        lines.push(phrases.plain(key!("init-open")));
+        lines.push(phrases.message(key!("init-open")));
     }
-    lines.extend(open.iter().map(|open| format!("  - {}", phrases.plain(&format!("init-open-{}", open.name())))));
+    lines.extend(open.iter().map(|open| format!("  - {}", phrases.message(&format!("init-open-{}", open.name())))));
     lines.extend(plan.into_iter().flat_map(|plan| assumptions_to_check(plan, language)));
     lines.extend(messages.iter().map(|message| visible(message).into_owned()));
     lines.push(phrases.say(key!("init-then"), &[("command", &certify_command(out))]));

@@ -81,7 +81,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     match &arguments.digest {
         Some(digest) => to_sign.is_what_was_looked_at(digest)?,
         None if io::stdin().is_terminal() && out.is_terminal() => {
-            write!(out, "{summary}{} ", Phrases::of(lang).plain(key!("signatures-ask")))?;
+            write!(out, "{summary}{} ", Phrases::of(lang).message(key!("signatures-ask")))?;
             out.flush()?;
             summary.clear();
             let mut answer = String::new();

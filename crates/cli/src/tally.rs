@@ -231,7 +231,7 @@ pub(crate) fn print_input_report(plan: &Plan, loaded: &Loaded, decided: bool, wo
         };
         let place = place.map(|place| format!("{}:{}: ", place.file, place.line));
         let is_error = finding.severity == Severity::Blocking && is_stopped;
-        let severity = words.plain(if is_error { key!("severity-error") } else { key!("severity-warning") });
+        let severity = words.message(if is_error { key!("severity-error") } else { key!("severity-warning") });
         let code = finding.check().unwrap_or(&finding.code);
         writeln!(err, "{severity}[{code}]: {}{}", sanitise(&place.unwrap_or_default()), sanitise(&message))?;
     }
@@ -302,7 +302,7 @@ fn write_table(mut out: impl Write, loaded: &Loaded, words: &Words) -> Result<()
                 // These are labelled as parts of the invalid ballots only if invalid ballots are reported.
                 Account::Blank if count.account(Account::Invalid).is_none() => tr!(words, "tally-blank"),
                 Account::Overvoted if count.account(Account::Invalid).is_none() => tr!(words, "tally-overvoted"),
-                _ => words.plain(&abstentions.account_key(account)),
+                _ => words.message(&abstentions.account_key(account)),
             };
             writeln!(out, "{:>15} {:9}  ({account})", numbers::whole(figure, language), "")?;
         }

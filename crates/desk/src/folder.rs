@@ -18,7 +18,7 @@ use saylau_tally::count::{Account, ContestCount};
 use saylau_tally::election::{Contest, Election};
 use saylau_tally::law::{Edition, standing_decisions};
 use saylau_tally::outcome::{DecisionKind, RecordedDecision};
-use saylau_tally::replacement::Earlier;
+use saylau_tally::replacement::EarlierResults;
 use saylau_tally::text::{Id, Language, Text};
 
 use crate::night::{Definition, ElectionNight, Figures, SheetId, Station, Status};
@@ -273,7 +273,7 @@ fn updated_manifest(
     toml: &str,
     night: &ElectionNight,
     standing: &[RecordedDecision],
-    earlier: Option<&Earlier>,
+    earlier: Option<&EarlierResults>,
 ) -> String {
     // Windows editors add a byte order mark, which is valid only at the start of the file.
     let toml = toml.trim_start_matches('\u{feff}');
@@ -321,7 +321,7 @@ fn updated_manifest(
         );
         text += &author_and_date(decision.author.as_ref(), decision.date);
     }
-    text.extend(earlier.map(saylau_manifest::earlier_toml));
+    text.extend(earlier.map(saylau_manifest::earlier_results_to_toml));
     let _ = writeln!(text, "\n{BLOCK_END}");
     if !below.is_empty() {
         let _ = writeln!(text, "\n{below}");

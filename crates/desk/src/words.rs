@@ -78,7 +78,7 @@ impl Words {
 
     /// Returns the title of an account line.
     pub fn account(&self, account: Account) -> String {
-        self.plain(&format!("account-{}", account.name()))
+        self.message(&format!("account-{}", account.name()))
     }
 
     /// Returns the ID and title of each line of a form, in order.

@@ -192,9 +192,21 @@ fn three_contests_are_counted_together() {
     );
     // The quota is 9.9 votes. A has 6 full quotas, and B has 3 and the larger remainder.
     assert_in_order(&both[0].get("/count").body, &["The seats go to A", "6", "B", "4", "A and C are elected."]);
+    assert!(!both[0].get("/count").body.contains("election.toml"));
     let page = both[0].get("/stations");
     assert_eq!(both[0].send(&page, "/stations", &[("stations", "2; Club; 300; 1")]).status, 303);
     assert_eq!(both[0].get("/count").body.matches("The remaining voters (300) can still change").count(), 2);
+}
+
+#[test]
+fn setup_rejects_contest_without_a_rule() {
+    let folder = tempfile::tempdir().unwrap();
+    let desk = Desk::start(folder.path(), "0");
+    // No referendum law is implemented under the Constitution of 2026.
+    let fields = [&setup_fields("referendum", "Yes\nNo", "1; School; 200")[..], &[("checked", "yes")]].concat();
+    let page = desk.browser(&desk.code).post("/begin", &fields);
+    assert_eq!(page.status, 422);
+    assert!(page.body.contains("paper 1: Saylau has no rule") && !page.body.contains("--law"), "{}", page.body);
 }
 
 #[test]

@@ -248,6 +248,7 @@ desk-setup-no-constituency = constituency “{ $constituency }” is not on any 
 desk-setup-no-deputy = The deputy chair “{ $name }” must be in the list of members, and cannot be the chair or the secretary.
 desk-setup-no-members = The commission has a name but no members. List them, or remove the name.
 desk-setup-no-number = the station number is missing
+desk-setup-no-rule = Ballot paper { $ballot }: Saylau has no rule for this type of contest on this date. Check the date, or choose “Other: count the votes only”
 desk-setup-no-seats = Ballot paper { $ballot }: enter the number of seats, from 1 to 999
 desk-setup-no-stations = Enter at least one station.
 desk-setup-no-voters = “{ $text }” is not a number of voters

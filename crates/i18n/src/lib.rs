@@ -62,7 +62,7 @@ impl Words {
     }
 
     /// Formats a message without variables.
-    pub fn plain(&self, key: &str) -> String {
+    pub fn message(&self, key: &str) -> String {
         self.say(key, &Values::default())
     }
 
@@ -223,7 +223,7 @@ impl Values {
                 all.text(key, numbers::fraction(*numerator, *denominator, words.language))
             }
             Value::Date(date) => date.add_to(all, key, words),
-            Value::Word(word) => all.text(key, words.plain(&format!("word-{word}"))),
+            Value::Word(word) => all.text(key, words.message(&format!("word-{word}"))),
             Value::Text(text) => all.text(key, text.clone()),
         })
     }
@@ -364,7 +364,7 @@ mod tests {
     #[test]
     fn missing_value_is_a_dash_and_unknown_key_is_shown() {
         let words = Words::of(Language::English);
-        assert_eq!(words.plain("finding-contest-unknown"), "There is no contest –.");
+        assert_eq!(words.message("finding-contest-unknown"), "There is no contest –.");
         let values = Values::default().number("votes", 5, &words);
         assert_eq!(words.say("no-such-message", &values), "no-such-message: votes 5");
     }

@@ -26,8 +26,8 @@ impl Phrases {
     }
 
     /// Formats a message without variables.
-    pub fn plain(&self, key: &str) -> String {
-        self.0.plain(key)
+    pub fn message(&self, key: &str) -> String {
+        self.0.message(key)
     }
 
     /// Formats an integer with thousands separators.
@@ -42,7 +42,7 @@ impl Phrases {
 
     /// Returns the name of a line of the protocol.
     pub fn account(&self, account: Account) -> String {
-        self.0.plain(&format!("account-{}", account.name()))
+        self.0.message(&format!("account-{}", account.name()))
     }
 
     /// Returns the heading of the findings with this code.

@@ -101,7 +101,7 @@ impl Names<'_> {
             let on_ballot = self.constituency.is_some_and(|constituency| constituency.option(id).is_some());
             let mut specific_key = ["reading", "account"].map(|kind| format!("word-{kind}-{id}")).into_iter();
             let specific_key = specific_key.find(|key| !on_ballot && self.words.has(key));
-            specific_key.map_or_else(|| self.option(id), |key| self.words.plain(&key))
+            specific_key.map_or_else(|| self.option(id), |key| self.words.message(&key))
         };
         listed(ids.iter().map(name))
     }
@@ -168,9 +168,9 @@ pub fn parameter(parameter: &Parameter, words: &Words) -> String {
     }
     let specific_key = format!("value-{}-{}", parameter.key, parameter.value);
     if words.has(&specific_key) {
-        words.plain(&specific_key)
+        words.message(&specific_key)
     } else {
-        words.plain(&format!("value-{}", parameter.value))
+        words.message(&format!("value-{}", parameter.value))
     }
 }
 
@@ -199,7 +199,7 @@ pub fn quorum_figures(step: &Step, names: &Names, words: &Words) -> Option<Strin
 
 /// Formats an outcome as one sentence, without its reason.
 pub fn plain_outcome(outcome: &Outcome, names: &Names, words: &Words) -> String {
-    let plain = |key: &str| words.plain(key);
+    let plain = |key: &str| words.message(key);
     match outcome {
         Outcome::Elected { elected } if names.are_answers() => {
             words.say(key!("outcome-answer"), &names.option_values(elected))
@@ -318,7 +318,7 @@ pub fn capitalize(text: &str) -> String {
 /// Describes a custom rule in one sentence, without a full stop.
 pub fn rule(rule: &CustomRule, words: &Words) -> String {
     let threshold_values = |bar: Threshold, base: Base| {
-        let base = words.plain(if base == Base::Valid { key!("rule-base-valid") } else { key!("rule-base-ballots") });
+        let base = words.message(if base == Base::Valid { key!("rule-base-valid") } else { key!("rule-base-ballots") });
         Values::default().text("bar", threshold(bar, words)).text("base", base)
     };
     match rule {
@@ -338,7 +338,7 @@ pub fn rule(rule: &CustomRule, words: &Words) -> String {
             };
             let values = bar.map_or_else(Values::default, |bar| threshold_values(bar, *base));
             let key = if bar.is_some() { key!("rule-party-list-bar") } else { key!("rule-party-list") };
-            words.say(key, &values.number("seats", *seats, words).text("method", words.plain(method)))
+            words.say(key, &values.number("seats", *seats, words).text("method", words.message(method)))
         }
         CustomRule::Question { quorum, bar, base } => match quorum {
             Some(quorum) => words.say(
@@ -349,7 +349,7 @@ pub fn rule(rule: &CustomRule, words: &Words) -> String {
         },
         CustomRule::InstantRunoff { batch, until_two, ties, reading } => {
             let options = [(*batch, key!("rule-ranked-batch")), (*until_two, key!("rule-ranked-until-two"))];
-            let options = options.into_iter().filter(|(is, _)| *is).map(|(_, key)| format!("; {}", words.plain(key)));
+            let options = options.into_iter().filter(|(is, _)| *is).map(|(_, key)| format!("; {}", words.message(key)));
             format!(
                 "{}{}; {}",
                 tr!(words, "rule-instant-runoff"),
@@ -372,8 +372,8 @@ pub fn rule(rule: &CustomRule, words: &Words) -> String {
 /// Describes how a ranked rule handles ties and voter errors. A repeated name is mentioned only if it ends the ballot.
 fn ranked(ties: Ties, reading: Reading, words: &Words) -> String {
     let mut clauses = vec![
-        words.plain(if ties == Ties::Lot { key!("rule-ranked-lot") } else { key!("rule-ranked-earlier-rounds") }),
-        words.plain(if reading.overvote == Slip::Ends {
+        words.message(if ties == Ties::Lot { key!("rule-ranked-lot") } else { key!("rule-ranked-earlier-rounds") }),
+        words.message(if reading.overvote == Slip::Ends {
             key!("rule-ranked-overvote-ends")
         } else {
             key!("rule-ranked-overvote-ignored")

@@ -18,7 +18,7 @@ use saylau_tally::election::{Constituency, Election, Region};
 use saylau_tally::finding::{Acceptance, Code, Finding, Severity, Source};
 use saylau_tally::outcome::Value;
 use saylau_tally::relations;
-use saylau_tally::replacement::Earlier;
+use saylau_tally::replacement::EarlierResults;
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Text};
 
@@ -297,10 +297,10 @@ fn annul_and_fill_in(
 
 /// Returns the earlier results. If `replaces` was edited, the stored outcomes and figures belong to another result and
 /// are left out.
-fn earlier_results(file: &ElectionFile, replaces: Option<&String>) -> Option<Earlier> {
+fn earlier_results(file: &ElectionFile, replaces: Option<&String>) -> Option<EarlierResults> {
     let earlier = file.extra().earlier.clone()?;
     let is_replaced = earlier.results.last() == replaces;
-    Some(if is_replaced { earlier } else { Earlier { outcomes: None, comparison: None, ..earlier } })
+    Some(if is_replaced { earlier } else { EarlierResults { outcomes: None, comparison: None, ..earlier } })
 }
 
 /// Reads the register of stations, if there is one, and adds its file to the sources.

@@ -10,7 +10,7 @@ use saylau_tally::law::deputies::PartyList;
 use saylau_tally::mapping::Mapping;
 use saylau_tally::outcome::RecordedDecision;
 use saylau_tally::parts::Parts;
-use saylau_tally::replacement::Earlier;
+use saylau_tally::replacement::EarlierResults;
 use saylau_tally::secrecy::Policy;
 use std::collections::BTreeMap;
 
@@ -32,7 +32,7 @@ pub struct Loaded {
     /// The figures and acts of lower commissions.
     pub parts: Parts,
     /// The earlier results of this election.
-    pub earlier: Option<Earlier>,
+    pub earlier: Option<EarlierResults>,
     /// The findings, ordered by file, line and code; those without a location come first.
     pub findings: Vec<Finding>,
     /// The rows that were not counted, ordered by file and line.

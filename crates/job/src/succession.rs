@@ -9,7 +9,7 @@ use saylau_record::signatures;
 use saylau_record::staging::parent;
 use saylau_sources::input::InputPath;
 use saylau_tally::election::Round;
-use saylau_tally::replacement::Earlier;
+use saylau_tally::replacement::EarlierResults;
 
 use crate::Error;
 use crate::history::{History, ResultSummary, State, count_digests, digests_by_path, is_amendable};
@@ -24,7 +24,7 @@ pub(crate) struct FoundResult {
 pub(crate) struct Succession {
     /// The digest of the record that the new result replaces.
     pub replaces: Option<String>,
-    pub earlier: Earlier,
+    pub earlier: EarlierResults,
 }
 
 impl Succession {
@@ -39,7 +39,7 @@ impl Succession {
         results.push(summary.record.clone());
         Self {
             replaces: Some(summary.record.clone()),
-            earlier: Earlier { results, outcomes: summary.outcomes.clone(), ..Earlier::default() },
+            earlier: EarlierResults { results, outcomes: summary.outcomes.clone(), ..EarlierResults::default() },
         }
     }
 }
@@ -114,7 +114,7 @@ pub(crate) fn find_for_folder(
     if only_adds_runoff(summary, loaded) {
         let results = listed_results().chain(loaded.replaces.as_deref().filter(|_| listed_results().next().is_none()));
         let (results, continues) = (results.map(str::to_owned).collect(), Some(summary.record.clone()));
-        let earlier = Earlier { results, continues, ..Earlier::default() };
+        let earlier = EarlierResults { results, continues, ..EarlierResults::default() };
         let is_new = loaded.replaces.is_some() || loaded.earlier.as_ref() != Some(&earlier);
         return Ok(is_new.then_some(Succession { replaces: None, earlier }));
     }

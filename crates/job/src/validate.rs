@@ -190,7 +190,7 @@ pub fn require_complete(plan: &Plan) -> Result<(), Error> {
     if !plan.open.is_empty() {
         let open = Message::in_each_language(|language| {
             let phrases = Phrases::of(language);
-            let open = plan.open.iter().map(|open| phrases.plain(&format!("init-open-{}", open.name())));
+            let open = plan.open.iter().map(|open| phrases.message(&format!("init-open-{}", open.name())));
             open.collect::<Vec<_>>().join("; ")
         });
         return Err(msg!("outcome-needs-facts", open).into());

@@ -1,10 +1,10 @@
 //! The `[earlier]` table, which lists the previous results of this election.
 
-use saylau_tally::replacement::{Comparison, Earlier};
+use saylau_tally::replacement::{Comparison, EarlierResults};
 use serde::Serialize;
 
 /// Formats the table as TOML, with one line per array item.
-pub fn earlier_toml(earlier: &Earlier) -> String {
+pub fn earlier_results_to_toml(earlier: &EarlierResults) -> String {
     fn list<T: Serialize>(key: &str, items: &[T]) -> String {
         let line = |item| Some(format!("  {},\n", toml::Value::try_from(item).ok()?));
         format!("{key} = [\n{}]\n", items.iter().filter_map(line).collect::<String>())

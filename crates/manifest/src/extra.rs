@@ -18,7 +18,7 @@ use crate::{
     list_settings, lists, unstated,
 };
 use saylau_tally::law::deputies::PartyList;
-use saylau_tally::replacement::Earlier;
+use saylau_tally::replacement::EarlierResults;
 
 /// Validated settings that are available through [`ElectionFile::extra`].
 #[derive(Debug, Default)]
@@ -39,7 +39,7 @@ pub struct ExtraSettings {
     /// The lower results to verify against those commissions.
     pub parts: Vec<PartSettings>,
     /// The previous results of this election.
-    pub earlier: Option<Earlier>,
+    pub earlier: Option<EarlierResults>,
     /// The result whose seats this election fills.
     pub completes: Option<crate::format::CompletesFormat>,
     /// The candidates of the party lists.

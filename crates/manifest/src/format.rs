@@ -84,7 +84,7 @@ pub struct ElectionFormat {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub confirmed: Vec<String>,
     pub replaces: Option<Spanned<String>>,
-    pub earlier: Option<saylau_tally::replacement::Earlier>,
+    pub earlier: Option<saylau_tally::replacement::EarlierResults>,
     pub previous: Option<Spanned<String>>,
     pub completes: Option<CompletesFormat>,
 }

@@ -62,7 +62,7 @@ use toml::value::Datetime;
 pub use self::annulments::StatedAnnulment;
 pub use self::commission::StatedKey;
 pub use self::described::{Description, Lines, Rule, StationColumns};
-pub use self::earlier::earlier_toml;
+pub use self::earlier::earlier_results_to_toml;
 pub use self::extra::{ControlFigures, ExtraSettings};
 use self::format::BelowFormat;
 pub use self::format::CalendarFormat;

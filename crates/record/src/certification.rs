@@ -11,7 +11,7 @@ use saylau_tally::law::deputies::PartyList;
 use saylau_tally::mapping::Mapping;
 use saylau_tally::outcome::{Outcome, RecordedDecision};
 use saylau_tally::parts::Parts;
-use saylau_tally::replacement::Earlier;
+use saylau_tally::replacement::EarlierResults;
 use saylau_tally::secrecy::{Merging, Policy};
 
 use crate::completion::Completed;
@@ -39,7 +39,7 @@ pub struct Certification<'a> {
     /// The figures and acts of lower commissions.
     pub parts: &'a Parts,
     /// The earlier results of this election.
-    pub earlier: Option<&'a Earlier>,
+    pub earlier: Option<&'a EarlierResults>,
     /// The findings about the inputs.
     pub findings: &'a [Finding],
     /// The blocking findings that the commission accepts.

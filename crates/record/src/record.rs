@@ -19,7 +19,7 @@ use saylau_tally::law::{self, Certainty, Closeness, ContestResult, Parameter};
 use saylau_tally::mapping::Mapping;
 use saylau_tally::outcome::RecordedDecision;
 use saylau_tally::parts::Parts;
-use saylau_tally::replacement::Earlier;
+use saylau_tally::replacement::EarlierResults;
 use saylau_tally::text::Id;
 
 use crate::completion::Completed;
@@ -107,7 +107,7 @@ pub struct Record {
     pub replaces: Option<String>,
     /// The earlier results of this election, and what differs from the last of them.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub earlier: Option<Earlier>,
+    pub earlier: Option<EarlierResults>,
     /// The result of an earlier election, if `election.toml` names one.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub previous: Option<Previous>,

@@ -9,7 +9,7 @@ use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::Election;
 use saylau_tally::law::{ChangedOutcome, ContestResult};
 use saylau_tally::outcome::Outcome;
-use saylau_tally::replacement::{Comparison, Earlier, Figures, Totals};
+use saylau_tally::replacement::{Comparison, EarlierResults, Figures, Totals};
 use saylau_tally::text::Id;
 
 use crate::record::Record;
@@ -17,7 +17,7 @@ use crate::secrecy::MergedRow;
 
 /// Prepares `earlier` for `record`: removes the outcomes and totals that did not change, adds each new protocol's
 /// figures from the published `rows`, and withholds figures that could reveal a merged station.
-pub fn publish(earlier: &Earlier, record: &Record, rows: &[Cow<ContestCount>]) -> Earlier {
+pub fn publish(earlier: &EarlierResults, record: &Record, rows: &[Cow<ContestCount>]) -> EarlierResults {
     let mut earlier = earlier.clone();
     if let Some(outcomes) = &mut earlier.outcomes {
         outcomes.retain(|old| old.outcome.is_some() && outcome_in(&record.results, old) != old.outcome.as_ref());

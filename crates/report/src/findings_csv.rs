@@ -155,7 +155,7 @@ pub(crate) fn message(finding: &Finding, election: Option<&Election>, words: &Wo
         _ => None,
     };
     let values = match line {
-        Some(account) => values.text("line", words.plain(&format!("account-{}", account.name()))),
+        Some(account) => values.text("line", words.message(&format!("account-{}", account.name()))),
         None => values,
     };
     // Text from election.toml is stored under one key per language.

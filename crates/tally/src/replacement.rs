@@ -14,7 +14,7 @@ use crate::text::Id;
 /// The earlier results of an election.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct Earlier {
+pub struct EarlierResults {
     /// The SHA-256 digests of their records, oldest first.
     pub results: Vec<String>,
     /// The SHA-256 digest of the record to which this result adds a runoff. That result stands.

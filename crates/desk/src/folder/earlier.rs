@@ -6,13 +6,13 @@ use saylau_record::record::{Record, record_at};
 use saylau_record::result_file::result_file;
 use saylau_record::{digest, replaced, results_csv};
 use saylau_tally::count::ContestCount;
-use saylau_tally::replacement::Earlier;
+use saylau_tally::replacement::EarlierResults;
 use saylau_tally::replacement::{Comparison, NewProtocol};
 
 use crate::night::{Definition, ElectionNight, SheetId};
 
 /// Returns the table for the current state. `toml` is the text of the folder's `election.toml`.
-pub(super) fn table(folder: &Path, toml: &str, night: &ElectionNight) -> Option<Earlier> {
+pub(super) fn table(folder: &Path, toml: &str, night: &ElectionNight) -> Option<EarlierResults> {
     let replaces = night.replaces()?;
     if night.is_certified() {
         // The last result has the digest of this file, so the table stays as it is, whichever release wrote it.
@@ -29,7 +29,7 @@ pub(super) fn table(folder: &Path, toml: &str, night: &ElectionNight) -> Option<
         totals: replaced::totals(&definition.election, record.as_ref()),
         protocols: new_protocols(night, definition, &rows),
     };
-    Some(Earlier {
+    Some(EarlierResults {
         continues: None,
         results: night.records().to_vec(),
         outcomes: record.as_ref().map(replaced::outcomes),

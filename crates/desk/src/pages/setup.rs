@@ -104,7 +104,7 @@ impl<'a> Review<'a> {
         let words = self.frame.words;
         let commission = commission.map(|commission| {
             let members = commission.members.iter().map(|member| {
-                (member.name.get(language).to_owned(), words.plain(&format!("role-{}", member.role.name())))
+                (member.name.get(language).to_owned(), words.message(&format!("role-{}", member.role.name())))
             });
             (commission.name.get(language).to_owned(), members.collect())
         });

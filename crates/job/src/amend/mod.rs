@@ -35,7 +35,7 @@ use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::finding::{Code, Severity};
 use saylau_tally::law::{self, ContestResult, Edition, decide_election, keep_paths};
-use saylau_tally::replacement::Earlier;
+use saylau_tally::replacement::EarlierResults;
 use toml_edit::value;
 
 use self::text::{ElectionText, section};
@@ -235,7 +235,7 @@ impl Plan {
     pub(crate) fn link_to_earlier(
         &mut self,
         replaces: Option<&str>,
-        earlier: &Earlier,
+        earlier: &EarlierResults,
         request: &Request,
     ) -> Result<Loaded, ImportError> {
         let mut text = ElectionText::parse(&self.toml)?;
@@ -244,7 +244,7 @@ impl Plan {
             None => text.root().remove("replaces"),
         };
         text.root().remove("earlier");
-        text.append(&saylau_manifest::earlier_toml(earlier))?;
+        text.append(&saylau_manifest::earlier_results_to_toml(earlier))?;
         self.toml = text.to_string();
         Ok(self.count_with(&self.toml, request)?)
     }

@@ -23,7 +23,7 @@ pub fn render_absences(absences: &[Absences], language: Language) -> String {
         if of_these.is_empty() {
             continue;
         }
-        put(&mut text, &words.plain(key));
+        put(&mut text, &words.message(key));
         for one in of_these {
             let mut line = tr!(
                 words,
@@ -41,6 +41,6 @@ pub fn render_absences(absences: &[Absences], language: Language) -> String {
             put(&mut text, &format!("  {line}"));
         }
     }
-    put(&mut text, &words.plain(if absences.is_empty() { key!("absences-none") } else { key!("absences-reasons") }));
+    put(&mut text, &words.message(if absences.is_empty() { key!("absences-none") } else { key!("absences-reasons") }));
     text
 }

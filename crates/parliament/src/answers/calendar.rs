@@ -19,7 +19,7 @@ pub fn render_calendar(answers: &[(Answer, Option<Verdict>)], language: Language
         put(&mut text, &heading(answer, *verdict, &words));
         put(&mut text, &format!("  {}", time(answer, &words)));
         if !answer.missing.is_empty() {
-            let said = |fact: &Fact| format!("{} ({fact})", words.plain(&format!("word-fact-{fact}")));
+            let said = |fact: &Fact| format!("{} ({fact})", words.message(&format!("word-fact-{fact}")));
             let facts: Vec<_> = answer.missing.iter().map(said).collect();
             put(&mut text, &format!("  {}", tr!(words, "calendar-missing", facts = facts.join(", "))));
         }
@@ -32,8 +32,8 @@ pub fn render_calendar(answers: &[(Answer, Option<Verdict>)], language: Language
 }
 
 fn heading(answer: &Answer, verdict: Option<Verdict>, words: &Words) -> String {
-    let matter = words.plain(&format!("word-matter-{}", answer.matter));
-    let verdict = verdict.map(|verdict| words.plain(&format!("verdict-{}", verdict.name())));
+    let matter = words.message(&format!("word-matter-{}", answer.matter));
+    let verdict = verdict.map(|verdict| words.message(&format!("verdict-{}", verdict.name())));
     let verdict = verdict.map_or_default(|verdict| format!(": {verdict}"));
     format!("{matter}{verdict} [{}]", citation::format(&answer.citation, words))
 }
@@ -43,7 +43,7 @@ pub(super) fn time(answer: &Answer, words: &Words) -> String {
     let Some(range) = answer.allowed.filter(|_| answer.not_applicable.is_none()) else {
         let key =
             if answer.not_applicable.is_some() { key!("calendar-not-applicable") } else { key!("calendar-unknown") };
-        return words.plain(key);
+        return words.message(key);
     };
     let (first, last) = edges(range, words);
     let values = Values::default().text("first", first.clone().unwrap_or_default());
@@ -81,7 +81,7 @@ fn reasons(text: &mut String, answer: &Answer, words: &Words) {
 
 fn exceptions(text: &mut String, key: &str, exceptions: &[Exception], words: &Words) {
     for exception in exceptions {
-        put(text, &format!("  - {}: {}", words.plain(key), cited(&exception.reason, words)));
+        put(text, &format!("  - {}: {}", words.message(key), cited(&exception.reason, words)));
     }
 }
 

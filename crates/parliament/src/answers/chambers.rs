@@ -48,7 +48,7 @@ pub fn render_vote(
         &tr!(
             words,
             "vote-heading",
-            motion = words.plain(&format!("word-motion-{}", decision.motion)),
+            motion = words.message(&format!("word-motion-{}", decision.motion)),
             moment = moment(decision.at, language)
         ),
     );
@@ -110,7 +110,7 @@ pub fn minutes(title: Option<&Text>, decision: &Decision, findings: &[Finding], 
         articles = format!("{articles}; {}", tr!(words, "minutes-wording", name = EDITION));
     }
     let what = title.map_or_else(
-        || words.plain(&format!("word-motion-{}", decision.motion)),
+        || words.message(&format!("word-motion-{}", decision.motion)),
         |title| title.get(words.language()).to_owned(),
     );
     let then = decision.consequence.as_ref().map(|step| format!("; {}", clause(&sentence(step, words))));
@@ -127,7 +127,7 @@ fn count_for_minutes(body: &BodyDecision, by_bar: bool, words: &Words) -> String
     let count = &body.count;
     let (margin, comparison) = if by_bar { (body.margin, body.bar) } else { (body.quorum_margin, body.quorum) };
     let values = Values::default()
-        .text("body", words.plain(&format!("word-{}", count.body)))
+        .text("body", words.message(&format!("word-{}", count.body)))
         .number("for", count.votes_for, words)
         .number("present", count.present.unwrap_or_default(), words)
         .number("needed", margin.map_or(0, |margin| margin.needed), words)
@@ -184,7 +184,7 @@ fn put_facts<'s>(text: &mut String, steps: impl IntoIterator<Item = &'s Step>, p
 
 /// Formats the outcome and its constitutional consequence in one line.
 pub fn outcome(decision: &Decision, words: &Words) -> String {
-    let outcome = words.plain(&format!("word-vote-{}", decision.outcome.name()));
+    let outcome = words.message(&format!("word-vote-{}", decision.outcome.name()));
     let line = tr!(words, "vote-outcome-line", outcome);
     decision.consequence.as_ref().map_or(line.clone(), |step| format!("{line}. {}", format_message(step, words)))
 }
@@ -202,7 +202,7 @@ pub fn render_case(title: Option<&Text>, account: &Account, language: Language) 
     if let Some(title) = title {
         put(&mut text, 0, title.get(language));
     }
-    let procedure = words.plain(&format!("word-procedure-{}", account.procedure));
+    let procedure = words.message(&format!("word-procedure-{}", account.procedure));
     put(&mut text, 0, &tr!(words, "case-heading", procedure));
     for entry in &account.entries {
         text.push('\n');
@@ -286,7 +286,7 @@ fn vote(text: &mut String, indent: usize, decision: &Decision, words: &Words) {
 fn figures(body: &BodyDecision, words: &Words) -> String {
     let count = &body.count;
     let values = Values::default()
-        .text("body", words.plain(&format!("word-{}", count.body)))
+        .text("body", words.message(&format!("word-{}", count.body)))
         .number("total", count.total, words)
         .number("for", count.votes_for, words);
     if count.body == Body::Parliament {
@@ -326,7 +326,7 @@ fn format_finding(finding: &Finding, words: &Words) -> String {
         let column = place.column.map_or_default(|column| format!(":{column}"));
         format!("{}:{}{column}: ", place.file, place.line)
     });
-    format!("{}{}: {format_message}", place.unwrap_or_default(), words.plain(severity))
+    format!("{}{}: {format_message}", place.unwrap_or_default(), words.message(severity))
 }
 
 fn format_next(next: &Next, words: &Words) -> String {
@@ -343,11 +343,11 @@ fn format_next(next: &Next, words: &Words) -> String {
 }
 
 fn state(name: &str, words: &Words) -> String {
-    words.plain(&format!("word-state-{name}"))
+    words.message(&format!("word-state-{name}"))
 }
 
 fn event(name: &str, words: &Words) -> String {
-    words.plain(&format!("word-event-{name}"))
+    words.message(&format!("word-event-{name}"))
 }
 
 /// Formats a day in words, with the time if it is known.

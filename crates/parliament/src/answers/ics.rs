@@ -56,8 +56,8 @@ struct Edge {
 
 fn event(text: &mut String, answer: &Answer, edge: Edge, words: &Words) {
     let day = edge.at.strftime("%Y%m%d");
-    let label = edge.label.map_or_default(|label| format!(" – {}", words.plain(label)));
-    let summary = format!("{}{label}", words.plain(&format!("word-matter-{}", answer.matter)));
+    let label = edge.label.map_or_default(|label| format!(" – {}", words.message(label)));
+    let summary = format!("{}{label}", words.message(&format!("word-matter-{}", answer.matter)));
     let mut description = vec![citation::format(&answer.citation, words), time(answer, words)];
     description.extend(answer.steps.iter().map(|step| cited(step, words)));
     description.extend(

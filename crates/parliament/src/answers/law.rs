@@ -56,7 +56,7 @@ fn rule(text: &mut String, row: &Row, view: LawView, words: &Words) {
     let said = |parameter: &Parameter| {
         let mut said = format!(
             "{}: {} ({})",
-            words.plain(&format!("parameter-{}", parameter.key)),
+            words.message(&format!("parameter-{}", parameter.key)),
             wording::parameter(parameter, words),
             since(parameter, words)
         );
@@ -87,7 +87,7 @@ fn rule(text: &mut String, row: &Row, view: LawView, words: &Words) {
         (key!("law-not-applicable"), &cases.not_applicable),
         (key!("law-tests"), &row.tests),
     ] {
-        list(text, &words.plain(heading), lines);
+        list(text, &words.message(heading), lines);
     }
 }
 
@@ -106,7 +106,7 @@ pub fn render_edition(edition: &Edition, language: Language) -> String {
     put(&mut text, &words.say(key!("law-edition"), &values));
     for parameter in edition.parameters() {
         put(&mut text, &format!("\n{} = {}", parameter.key, parameter.value));
-        let named = words.plain(&format!("parameter-{}", parameter.key));
+        let named = words.message(&format!("parameter-{}", parameter.key));
         put(&mut text, &format!("  {named}: {}", wording::parameter(parameter, &words)));
         put(&mut text, &format!("  {}", since(parameter, &words)));
         put(&mut text, &format!("  {}", format_evidence(parameter, &words)));
@@ -138,7 +138,7 @@ pub fn render_editions_apart(from: &Edition, to: &Edition, language: Language) -
     let value = |parameter: Option<&Parameter>| parameter.map_or_else(|| "-".to_owned(), |one| one.value.clone());
     for (key, (before, after)) in editions_apart(from, to) {
         put(&mut text, &format!("{key}: {} -> {}", value(before), value(after)));
-        put(&mut text, &format!("  {}", words.plain(&format!("parameter-{key}"))));
+        put(&mut text, &format!("  {}", words.message(&format!("parameter-{key}"))));
         if let Some(parameter) = after {
             put(&mut text, &format!("  {}", since(parameter, &words)));
             put(&mut text, &format!("  {}", format_evidence(parameter, &words)));
@@ -158,7 +158,7 @@ fn since(parameter: &Parameter, words: &Words) -> String {
 
 /// Formats the evidence for a parameter and the wording that it was taken from.
 fn format_evidence(parameter: &Parameter, words: &Words) -> String {
-    format!("{}: {}", words.plain(&format!("sure-{}", parameter.sure.name())), parameter.source)
+    format!("{}: {}", words.message(&format!("sure-{}", parameter.sure.name())), parameter.source)
 }
 
 #[cfg(test)]

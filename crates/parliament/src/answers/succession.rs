@@ -12,7 +12,7 @@ use saylau_i18n::{key, numbers, tr};
 pub fn render_succession(succession: &Succession, language: Language) -> String {
     let words = Words::of(language);
     let mut text = String::new();
-    let named = |successor| Values::default().text("successor", words.plain(&format!("word-successor-{successor}")));
+    let named = |successor| Values::default().text("successor", words.message(&format!("word-successor-{successor}")));
     let outcome = match succession.outcome {
         Outcome::Successor { successor } => words.say(key!("succession-successor"), &named(successor)),
         Outcome::CannotBeEstablished { missing } => {

@@ -146,7 +146,7 @@ impl Answer {
         }
     }
 
-    /// Returns the verdict on an act on this day.
+    /// Checks whether the act is lawful if it is done on `day`.
     pub fn check_day(&self, day: Date) -> Verdict {
         self.check(Range::day(day))
     }

@@ -157,8 +157,8 @@ fn known(answer: &mut Answer, facts: &Facts, fact: Fact) -> Option<jiff::civil::
     facts.start(fact)
 }
 
-/// Restricts the answer to the implemented wording. Nothing applies before it or under the Constitution of 2026. Under
-/// an unimplemented wording, a flag is added and no verdict is given.
+/// Restricts the answer to the implemented edition of the law. No rule applies before it took effect, or under the
+/// Constitution of 2026. Under an edition that is not implemented, adds a flag and omits the verdict.
 fn limit_to_wording(answer: &mut Answer, facts: &Facts) {
     let (from, until) = answer.matter.wording();
     let Some(day) = governing_day(answer, facts) else { return };

@@ -11,7 +11,7 @@ use saylau_tally::law::ChangedOutcome;
 use saylau_tally::law::deputies::{Basis, Deputy, ListDeputies, PartyList};
 use saylau_tally::outcome::Value;
 use saylau_tally::parts::{PartAcceptance, PartCorrection, PartRow, Parts};
-use saylau_tally::replacement::{Comparison, Earlier, Figures, NewProtocol, Totals};
+use saylau_tally::replacement::{Comparison, EarlierResults, Figures, NewProtocol, Totals};
 use saylau_tally::text::{Id, Language, Text};
 
 use crate::record::{FindingsRecord, Record};
@@ -161,8 +161,8 @@ fn acceptance(note: &Finding) -> Option<PartAcceptance> {
     })
 }
 
-fn earlier(note: &Finding, findings: &FindingsRecord) -> Option<Earlier> {
-    Some(Earlier {
+fn earlier(note: &Finding, findings: &FindingsRecord) -> Option<EarlierResults> {
+    Some(EarlierResults {
         continues: None,
         results: note.text("records")?.split_whitespace().map(str::to_owned).collect(),
         outcomes: note.number("compared").map(|_| all(findings, "replaced-outcome", outcome)),

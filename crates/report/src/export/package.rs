@@ -144,7 +144,7 @@ fn table_resource(table: &Table, source: &Source) -> Resource {
         path: table.file,
         profile: Some("tabular-data-resource"),
         kind: Some("table"),
-        title: source.join_translations(|words| words.plain(table.title)),
+        title: source.join_translations(|words| words.message(table.title)),
         description: Some(source.join_translations(|words| tr!(words, "export-defused"))),
         format: "csv",
         mediatype: "text/csv",
@@ -163,7 +163,7 @@ fn column_field(column: &Column, source: &Source) -> Field {
     Field {
         name: column.name,
         kind: column.kind,
-        title: column.title.as_ref().map(|key| source.join_translations(|words| words.plain(key))),
+        title: column.title.as_ref().map(|key| source.join_translations(|words| words.message(key))),
         constraints: Constraints { required: column.is_required, minimum: (column.kind != "string").then_some(0) },
     }
 }

@@ -57,7 +57,7 @@ fn render_part(proof: &Proof, record: &Record, language: Language) -> Result<Str
     let whole = |number| numbers::whole(number, language);
     let accounts = Account::ALL.into_iter().filter_map(|account| Some((account, count.accounts.get(&account)?)));
     let accounts = accounts.map(|(account, figure)| {
-        let name = words.plain(&format!("account-{}", account.name()));
+        let name = words.message(&format!("account-{}", account.name()));
         let sum = if figure.stations == count.stations {
             whole(figure.sum)
         } else {

@@ -73,7 +73,7 @@ impl BodyRow {
         let whole = |number: u64| numbers::whole(number, words.language());
         let known = |number: Option<u64>| number.map_or_else(|| tr!(words, "word-not-stated"), whole);
         Self {
-            name: words.plain(&format!("word-{}", count.body)),
+            name: words.message(&format!("word-{}", count.body)),
             total: whole(count.total),
             present: known(count.present),
             votes_for: whole(count.votes_for),
@@ -144,7 +144,7 @@ fn title(record: &VoteRecord, words: &Words) -> String {
 }
 
 fn motion_name(record: &VoteRecord, words: &Words) -> String {
-    words.plain(&format!("word-motion-{}", record.motion))
+    words.message(&format!("word-motion-{}", record.motion))
 }
 
 /// Returns a sentence that names the wording applied, and a second one if a different wording was in force on the day.

@@ -30,7 +30,7 @@ pub(super) fn sections(record: &Record, words: &Words) -> Vec<Section> {
     ];
     corrections
         .chain(others)
-        .flat_map(|(key, sections)| prepend_heading([Block::title(words.plain(key))], sections))
+        .flat_map(|(key, sections)| prepend_heading([Block::title(words.message(key))], sections))
         .collect()
 }
 
@@ -114,10 +114,10 @@ fn change_sections(record: &Record, view: CorrectionsView, words: &Words) -> Vec
     let outcomes = view.outcomes.into_iter().map(|row| [place_if_ambiguous(record, &row.place), row.before, row.after]);
     let totals = Block::table([PLACE, FIGURE, OLD, NEW], totals, words);
     let mut effect: Vec<Block> =
-        totals.into_iter().flat_map(|table| [Block::heading(words.plain(totals_heading)), table]).collect();
+        totals.into_iter().flat_map(|table| [Block::heading(words.message(totals_heading)), table]).collect();
     effect.extend(view.totals_remark.map(Block::text));
     let outcomes = Block::table([PLACE, (Column::Text, before), (Column::Text, after)], outcomes, words);
-    let verdict = verdict.map(|key| words.plain(key));
+    let verdict = verdict.map(|key| words.message(key));
     effect
         .extend(verdict.map(if outcomes.is_some() { Block::strong } else { Block::text }).into_iter().chain(outcomes));
     sections.extend((!effect.is_empty()).then(|| Section::new(effect)));

@@ -121,7 +121,7 @@ impl Block {
         let keys = used.iter().map(|at| columns[*at].1).filter(|key| !key.is_empty());
         (!used.is_empty()).then(|| Self::Table {
             columns: used.iter().map(|at| columns[*at].0).collect(),
-            head: keys.map(|key| words.plain(key)).collect(),
+            head: keys.map(|key| words.message(key)).collect(),
             rows: rows.iter().map(|row| used.iter().map(|at| sanitize(&row[*at])).collect()).collect(),
         })
     }

@@ -171,7 +171,7 @@ impl<'r> ContestPart<'r> {
         let row = |step: &Step| {
             let compared = step.comparison?;
             let [yes, all] = [compared.part, compared.whole].map(|number| numbers::whole(number, words.language()));
-            let result = words.plain(if compared.met { key!("column-majority") } else { key!("column-no-majority") });
+            let result = words.message(if compared.met { key!("column-majority") } else { key!("column-no-majority") });
             let share = format_share(compared.part, compared.whole, step.comparison, words);
             Some([wording::values(step, &names, words).take("region"), all, yes, share, result])
         };

@@ -33,12 +33,12 @@ impl ContestPart<'_> {
     /// Returns the lines above the contest's figures.
     pub(super) fn introduction(&self) -> Vec<Block> {
         let Self { record, contest, view, words, .. } = self;
-        let line = |key: &str, text: &str| Block::text(format!("{}: {text}", words.plain(key)));
+        let line = |key: &str, text: &str| Block::text(format!("{}: {text}", words.message(key)));
         let (is_by_law, is_one_of_many) = (!matches!(contest.kind, ContestKind::Custom(_)), record.results.len() > 1);
         let names_office = !is_by_law && !is_question(contest) && self.distinct_title().is_some();
         let mut blocks = Vec::new();
         blocks.extend((is_one_of_many || names_office).then(|| Block::title(&view.title)));
-        blocks.extend(self.office().map(|key| line(key!("protocol-office"), &words.plain(key))));
+        blocks.extend(self.office().map(|key| line(key!("protocol-office"), &words.message(key))));
         if is_by_law && is_question(contest) && !mentions_referendum(&titles::election(&record.election, words)) {
             blocks.push(Block::text(tr!(words, "kind-referendum")));
         }

@@ -11,7 +11,7 @@ mod contest;
 mod decision;
 mod introduction;
 mod page;
-mod reading;
+pub(crate) mod reading;
 mod signing;
 #[cfg(test)]
 pub(crate) mod tests;
@@ -96,7 +96,7 @@ fn unsigned_status(record: &Record, signatures: &Signatures, words: &Words) -> O
         State::Counted | State::OwnRule => Some("state-final"),
         _ => None,
     }
-    .map(|key| words.plain(key))
+    .map(|key| words.message(key))
 }
 
 /// Returns the opening section: the part of the election covered, the status (unless only signatures are missing), the

@@ -33,7 +33,7 @@ pub(super) fn section(record: &Record, words: &Words) -> Section {
 
 /// Removes a message's closing advice to pass an option or edit `election.toml`. Records store these messages as
 /// finished text, so the advice has to be stripped here.
-pub(super) fn strip_advice(message: &str) -> String {
+pub(crate) fn strip_advice(message: &str) -> String {
     let (mut clause, mut quotes) = (None, 0_usize);
     for (at, character) in message.char_indices() {
         let (before, rest) = message.split_at(at);

@@ -53,11 +53,11 @@ fn signature_table(commission: Option<&Commission>, signed: &[&Member], words: &
         let cells = [member.name.get(words.language()).to_owned(), role_name(member, words), String::new(), digital];
         cells[..columns.len()].to_vec()
     };
-    let unnamed = |role: Role| vec![String::new(), words.plain(&format!("role-{}", role.name())), String::new()];
+    let unnamed = |role: Role| vec![String::new(), words.message(&format!("role-{}", role.name())), String::new()];
     Block::Table {
         rows: commission
             .map_or_else(|| DEFAULT_ROLES.map(unnamed).into(), |known| known.members.iter().map(named).collect()),
-        head: columns.iter().map(|(_, key)| words.plain(key)).collect(),
+        head: columns.iter().map(|(_, key)| words.message(key)).collect(),
         columns: columns.iter().map(|(column, _)| *column).collect(),
     }
 }

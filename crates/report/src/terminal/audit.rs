@@ -101,7 +101,7 @@ impl<'a> AuditFormatter<'a> {
             ),
         });
         if plan.is_dear() {
-            line(self.phrases.plain(key!("audit-dear")));
+            line(self.phrases.message(key!("audit-dear")));
         }
         if let Some(assertion) = dearest(self.frame)? {
             line(self.phrases.say(key!("audit-dearest"), &[("change", &self.describe_change(assertion))]));
@@ -151,17 +151,17 @@ impl<'a> AuditFormatter<'a> {
             self.phrases.say(key!("audit-exactly"), &[("fraction", &record.risk)])
         });
         match &record.conclusion {
-            Conclusion::Confirmed => line(format!("✓ {}", self.phrases.plain(key!("audit-confirmed")))),
+            Conclusion::Confirmed => line(format!("✓ {}", self.phrases.message(key!("audit-confirmed")))),
             Conclusion::DrawOn { draws, .. } => {
-                line(self.phrases.plain(key!("audit-draw-on")));
+                line(self.phrases.message(key!("audit-draw-on")));
                 if *draws >= record.plan.all_stations {
-                    line(self.phrases.plain(key!("audit-dear")));
+                    line(self.phrases.message(key!("audit-dear")));
                 }
                 text.push_str(&self.render_stations(&audit.needed));
             }
             Conclusion::CountAll { because } => {
                 line(self.full_count_reason(because));
-                line(format!("✗ {}", self.phrases.plain(key!("audit-count-all"))));
+                line(format!("✗ {}", self.phrases.message(key!("audit-count-all"))));
             }
         }
         text
@@ -257,9 +257,9 @@ impl<'a> AuditFormatter<'a> {
             Change::Seat { from, to } => {
                 self.phrases.say(key!("change-seat"), &[("from", &name(from)), ("to", &name(to))])
             }
-            Change::Regions => self.phrases.plain(key!("change-regions")),
-            Change::Quorum => self.phrases.plain(key!("change-quorum")),
-            Change::Nobody => self.phrases.plain(key!("change-nobody")),
+            Change::Regions => self.phrases.message(key!("change-regions")),
+            Change::Quorum => self.phrases.message(key!("change-quorum")),
+            Change::Nobody => self.phrases.message(key!("change-nobody")),
         };
         if assertion.constituency == Id::nation() {
             return change;
@@ -295,7 +295,7 @@ mod tests {
             for key in source.split("\"audit-").skip(1).filter_map(|rest| rest.split('"').next()) {
                 let key = format!("audit-{key}");
                 for language in Language::ALL {
-                    assert!(!Phrases::of(language).plain(&key).starts_with(&key), "{key}");
+                    assert!(!Phrases::of(language).message(&key).starts_with(&key), "{key}");
                 }
                 asked += 1;
             }

@@ -26,7 +26,7 @@ pub fn render_comparison(comparison: &Comparison, language: Language) -> String 
         let name = Values::default().text("name", &result.edition);
         let status = status::label(record, &result.state, &words);
         let edition = words.say(key!("comparison-edition"), &name);
-        let _ = writeln!(text, "{}: {}\n    {status}; {edition}", words.plain(key), result.record_sha256);
+        let _ = writeln!(text, "{}: {}\n    {status}; {edition}", words.message(key), result.record_sha256);
     }
     let [first, second] = &comparison.results;
     let supersedes =
@@ -120,7 +120,7 @@ pub(super) fn figure_line(figure: &ComparedFigure, names: &Names, words: &Words)
     };
 
     let name = match &figure.figure {
-        Corrected::Account(account) => words.plain(&format!("account-{}", account.name())),
+        Corrected::Account(account) => words.message(&format!("account-{}", account.name())),
         Corrected::Option(id) => names.option(id),
     };
     let delta = match (figure.first, figure.second) {

@@ -58,7 +58,7 @@ pub(super) fn lines(
     let mut rows: Vec<Vec<String>> = result.determinations.iter().map(row).collect();
     let voters = if contest.kind == ContestKind::Senate { key!("text-electors") } else { key!("text-voters") };
     let heading = |(key, column): (&str, usize)| {
-        if rows.iter().any(|row| !row[column].is_empty()) { words.plain(key) } else { String::new() }
+        if rows.iter().any(|row| !row[column].is_empty()) { words.message(key) } else { String::new() }
     };
     let has_merged = Abstentions::new(&record.mappings, &contest.id) == Abstentions::AmongInvalid;
     let spoilt = if has_merged { key!("text-spoilt-or-abstained") } else { key!("text-spoilt") };

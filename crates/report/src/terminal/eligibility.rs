@@ -21,7 +21,7 @@ pub fn render_eligibility(candidates: &[Examined], right: Right, on: Date, langu
     let values = Values::default().text("date", numbers::date(on, language));
     put(&mut text, &words.say(&format!("eligibility-heading-{}", right.name()), &values));
     for (name, examination) in candidates {
-        let verdict = words.plain(&format!("{}-{}", verdict_key_prefix(right), examination.verdict.name()));
+        let verdict = words.message(&format!("{}-{}", verdict_key_prefix(right), examination.verdict.name()));
         put(&mut text, &format!("\n{name}: {verdict}"));
         for check in failed_checks(examination) {
             put(&mut text, &format!("  - {}", cited(&check.step, &words)));

@@ -30,7 +30,7 @@ pub(super) fn lines(record: &Record, all: bool, words: &Words) -> Option<Vec<Str
     };
     let head = [String::new()]
         .into_iter()
-        .chain([key!("column-votes"), key!("column-share"), key!("column-seats")].map(|key| words.plain(key)));
+        .chain([key!("column-votes"), key!("column-share"), key!("column-seats")].map(|key| words.message(key)));
     let rows: Vec<Vec<String>> = [head.collect()].into_iter().chain(totals.iter().map(row)).collect();
     let mut lines = table::lines(&rows, &[Align::Left, Align::Right, Align::Right, Align::Right]);
     lines.push(base_line);

@@ -123,7 +123,7 @@ pub fn open_questions(certification: &Certification, language: Language) -> Vec<
                 choose: question.choose,
                 by_lot: wording::allows_lot(question, &determination.steps),
                 message: wording::question(question, &names, &words),
-                help: words.plain(help).trim_end_matches(':').to_owned(),
+                help: words.message(help).trim_end_matches(':').to_owned(),
             });
         }
     }

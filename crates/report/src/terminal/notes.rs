@@ -73,7 +73,7 @@ fn suggest_checks(record: &Record, words: &Words) -> Option<String> {
         (_, "not-reconciled") => key!("checks-add-expect"),
         _ => return None,
     };
-    Some(words.plain(key))
+    Some(words.message(key))
 }
 
 /// Returns the legal caveats that are not in `headline`. Only the first few are returned unless `all` is set.

@@ -63,7 +63,7 @@ fn difference_lines(observation: &Observation, words: &Words) -> Vec<String> {
 
 fn outcome_lines(observation: &Observation, words: &Words) -> Vec<String> {
     let election = &observation.record.election;
-    let mut lines = vec![words.plain(match observation.changes_outcome {
+    let mut lines = vec![words.message(match observation.changes_outcome {
         _ if observation.agrees() => return Vec::new(),
         Some(true) => key!("observed-other-outcome"),
         Some(false) => key!("observed-same-outcome"),
@@ -87,7 +87,7 @@ fn unmatched_lines(observation: &Observation, words: &Words) -> Vec<String> {
         words.say(key, &values.number("all", all.len() as u64, words).text("contests", contests.join(", ")))
     };
     let accounts =
-        observation.unknown_accounts.iter().map(|account| words.plain(&format!("account-{}", account.name())));
+        observation.unknown_accounts.iter().map(|account| words.message(&format!("account-{}", account.name())));
     let accounts: Vec<String> = accounts.collect();
     let lists: [(&str, Vec<&str>); 5] = [
         (key!("observed-unknown-stations"), observation.unknown_stations.iter().map(Id::as_str).collect()),

@@ -29,7 +29,7 @@ pub fn render_proved(proof: &Proof, proved: &Proved, language: Language) -> Stri
         let _ = writeln!(text, "  {name}: {}", numbers::whole(number, language));
     };
     for (account, figure) in count.accounts.iter() {
-        line(&words.plain(&format!("account-{}", account.name())), figure.sum);
+        line(&words.message(&format!("account-{}", account.name())), figure.sum);
     }
     let votes: Vec<String> = count.votes.iter().map(|votes| numbers::whole(*votes, language)).collect();
     let _ = writeln!(text, "  {}: {}", tr!(words, "proof-votes"), votes.join("; "));

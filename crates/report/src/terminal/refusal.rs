@@ -262,7 +262,7 @@ fn write_by_code<'f>(
             continue;
         }
         let place = finding.place.as_ref().map_or_default(|place| format!("{}: ", findings_csv::format_place(place)));
-        let severity = words.plain(if finding.severity == Severity::Blocking {
+        let severity = words.message(if finding.severity == Severity::Blocking {
             key!("severity-error")
         } else {
             key!("severity-warning")
@@ -280,7 +280,7 @@ fn write_by_code<'f>(
             writeln!(text, "  {}", tr!(words, "refusal-more", findings = to_u64(group.len()), code = &group[0].code));
     }
     if !rest.is_empty() {
-        let _ = writeln!(text, "{}", words.plain(all));
+        let _ = writeln!(text, "{}", words.message(all));
     }
     by_code
 }
@@ -305,7 +305,7 @@ fn write_answer(
     if question.kind == QuestionKind::MissingFigure {
         let missing = question.among.first().map(Id::as_str);
         let key = missing.map(|missing| format!("refusal-figure-{missing}")).filter(|key| words.has(key));
-        let _ = writeln!(text, "{}", words.plain(key.as_deref().unwrap_or(key!("refusal-figure"))));
+        let _ = writeln!(text, "{}", words.message(key.as_deref().unwrap_or(key!("refusal-figure"))));
         match missing {
             Some("regions") => {
                 let _ = writeln!(text, "    announced_regions = {{ with_majority = …, of = …, source = \"…\" }}");

@@ -115,7 +115,7 @@ pub(crate) fn write_signatures(text: &mut String, signatures: &Signatures, words
                 let (mark, standing) = member_status(signatures, member);
                 let (name, role) = (member.name.get(language), role_name(member, words));
                 let key = fingerprint_of(member).map_or_default(|key| format!(", {key}"));
-                let _ = writeln!(text, "  {mark} {name}, {role}: {}{key}", words.plain(standing));
+                let _ = writeln!(text, "  {mark} {name}, {role}: {}{key}", words.message(standing));
             }
         }
     }
@@ -128,7 +128,7 @@ pub(crate) fn write_signatures(text: &mut String, signatures: &Signatures, words
 
 /// Returns the translated name of a member's role.
 pub(crate) fn role_name(member: &Member, words: &Words) -> String {
-    words.plain(&format!("role-{}", member.role.name()))
+    words.message(&format!("role-{}", member.role.name()))
 }
 
 fn member_status(signatures: &Signatures, member: &Member) -> (char, &'static str) {

@@ -23,14 +23,14 @@ pub fn render_verification(verification: &Verification, language: Language) -> S
                     text,
                     "✗ {}: {}",
                     tr!(words, "check-failed"),
-                    words.plain(&failure_key(check, verification))
+                    words.message(&failure_key(check, verification))
                 );
             }
             // The verdict already mentions unchecked inputs and an unchecked page.
             Status::NotChecked
                 if verification.passed() && !matches!(check.kind, CheckKind::Inputs | CheckKind::Page) =>
             {
-                let what = words.plain(&format!("check-{}", check.kind.name()));
+                let what = words.message(&format!("check-{}", check.kind.name()));
                 let _ = writeln!(text, "– {what}: {}", tr!(words, "check-not-checked"));
             }
             Status::Passed | Status::NotChecked => {}

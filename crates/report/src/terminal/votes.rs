@@ -132,7 +132,7 @@ impl<'r> Round<'r> {
             (entitled, [self.number(self.count.account(Account::OnList)), String::new()]),
             ("turnout", [String::new(), self.turnout().unwrap_or_default()]),
         ]
-        .map(|(label, cells)| (self.words.plain(&format!("text-{label}")), cells))
+        .map(|(label, cells)| (self.words.message(&format!("text-{label}")), cells))
     }
 
     /// Returns the outcome mark of an option. A sole winner is not marked if the headline already names them.
@@ -193,7 +193,7 @@ impl<'r> Round<'r> {
 
     /// Returns the name and date of the round.
     fn heading(&self) -> String {
-        let round = self.words.plain(if self.contest.first_round().is_some() {
+        let round = self.words.message(if self.contest.first_round().is_some() {
             key!("mark-runoff")
         } else {
             key!("round-first")

@@ -59,7 +59,7 @@ pub(crate) fn rows(contest: &Contest, count: &Count, abstentions: Abstentions, w
             .map(|voters| (numbers::permille(figure.sum, voters), numbers::percent(figure.sum, voters, language))),
         name: match account {
             Account::OnList if contest.kind == ContestKind::Senate => tr!(words, "account-electors"),
-            _ => words.plain(&abstentions.account_key(account)),
+            _ => words.message(&abstentions.account_key(account)),
         },
         number: figure.sum,
         sum: numbers::whole(figure.sum, language),

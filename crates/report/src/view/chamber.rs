@@ -211,7 +211,7 @@ impl Chamber {
         let unfilled = [(key!("seats-vacant"), self.vacant), (key!("seats-open"), open - self.vacant)];
         let unfilled = unfilled.into_iter().filter(|(_, seats)| *seats > 0 && self.is_of_many);
         parties.extend(unfilled.map(|(key, seats)| PartySeats {
-            name: words.plain(key),
+            name: words.message(key),
             class: VACANT_CLASS.to_owned(),
             seats,
             from: String::new(),

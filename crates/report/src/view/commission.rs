@@ -41,7 +41,7 @@ impl CommissionView {
             role: role_name(member, words),
             key: fingerprint_of(member),
             has_signed: signed.contains(&member.id),
-            signed: words.plain(if signed.contains(&member.id) {
+            signed: words.message(if signed.contains(&member.id) {
                 key!("signatures-signed")
             } else {
                 key!("signatures-not-signed")

@@ -265,7 +265,7 @@ impl ConstituencyView {
             place: titles::place(election, contest, &constituency.id, words),
             region,
             outcome: outcome_text,
-            short: words.plain(&format!("word-outcome-{kind}")),
+            short: words.message(&format!("word-outcome-{kind}")),
             open: !counting && is_open(determination),
             waiting: is_waiting(record, contest, determination),
             void,
@@ -351,7 +351,7 @@ pub(crate) fn tally(record: &Record, contest: &Contest, result: &ContestResult, 
     };
     let count = |kind: &&str| {
         let places = kinds.iter().filter(|other| *other == kind).count() as u64;
-        let values = Values::default().text("outcome", words.plain(&format!("word-outcome-{kind}")));
+        let values = Values::default().text("outcome", words.message(&format!("word-outcome-{kind}")));
         (places > 0).then(|| words.say(key, &values.number("places", places, words)))
     };
     wording::capitalize(&OUTCOME_KINDS.iter().filter_map(count).collect::<Vec<_>>().join(" · "))

@@ -297,7 +297,7 @@ fn corrected_figure_name(correction: &Correction, election: &Election, words: &W
 
 pub(super) fn figure_name(figure: &Corrected, names: &Names, words: &Words) -> String {
     match figure {
-        Corrected::Account(account) => words.plain(&format!("account-{}", account.name())),
+        Corrected::Account(account) => words.message(&format!("account-{}", account.name())),
         Corrected::Option(id) => tr!(words, "correction-votes", option = names.option(id)),
     }
 }

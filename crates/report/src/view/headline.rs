@@ -355,7 +355,7 @@ fn single_ballot_headline(
             stand: [Some("stand-counting"), contest.ranked_reading().map(|_| "ranked-first-only")]
                 .into_iter()
                 .flatten()
-                .map(|key| words.plain(key))
+                .map(|key| words.message(key))
                 .collect(),
         };
     }

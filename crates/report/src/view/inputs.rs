@@ -99,7 +99,7 @@ impl InputsView {
         let assumed = assumptions::lines(record, words);
         let is_clean = assumed.is_empty() && !assumptions::has_flags(record);
         Self {
-            none: words.plain(if is_clean { key!("findings-none") } else { key!("findings-no-warnings") }),
+            none: words.message(if is_clean { key!("findings-none") } else { key!("findings-no-warnings") }),
             assumed,
             basis: assumptions::basis(record, words),
             acceptances: acceptance_rows(record, words),
@@ -162,7 +162,7 @@ impl InputsView {
 
 fn severity(severity: Severity, words: &Words) -> (String, &'static str) {
     let name = findings_csv::severity_name(severity);
-    (words.plain(&format!("severity-{name}")), name)
+    (words.message(&format!("severity-{name}")), name)
 }
 
 fn count_rows(findings: &FindingsRecord, words: &Words) -> Vec<FindingRow> {
@@ -232,7 +232,7 @@ pub(crate) fn decision_row(election: &Election, decision: &RecordedDecision, wor
     let contest = election.contest(&decision.contest);
     DecisionRow {
         place: contest.map_or_default(|contest| place(election, contest, &decision.constituency, words)),
-        kind: words.plain(kind),
+        kind: words.message(kind),
         among: names.choices(&decision.among),
         chosen: names.choices(&decision.chosen),
         author: stated_author(decision.author.as_ref(), words),
@@ -242,7 +242,7 @@ pub(crate) fn decision_row(election: &Election, decision: &RecordedDecision, wor
 
 fn parameter_rows(record: &Record, words: &Words) -> Vec<ParameterRow> {
     let row = |parameter: &saylau_tally::law::Parameter| ParameterRow {
-        name: words.plain(&format!("parameter-{}", parameter.key)),
+        name: words.message(&format!("parameter-{}", parameter.key)),
         value: wording::parameter(parameter, words),
         from: numbers::date(parameter.from, words.language()),
         source: parameter.source.clone(),

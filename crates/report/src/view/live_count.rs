@@ -13,6 +13,7 @@ use saylau_tally::law::{Certainty, Edition, certainty};
 use saylau_tally::outcome::{Determination, Outcome, Step};
 use saylau_tally::text::{Id, Language};
 
+use crate::protocol::reading::strip_advice;
 use crate::terminal::summary;
 use crate::view::{commission_decisions, contest, rounds, standing, titles};
 
@@ -149,7 +150,11 @@ impl Race {
             })
         });
         let flag = |flag: &Step| {
-            format!("{} [{}]", wording::step(flag, &names, words), citation::format(&flag.citation, words))
+            format!(
+                "{} [{}]",
+                strip_advice(&wording::step(flag, &names, words)),
+                citation::format(&flag.citation, words)
+            )
         };
         let against_all = standing::against_all_flag(determination);
         Self {

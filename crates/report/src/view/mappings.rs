@@ -68,7 +68,7 @@ fn mapping_view(record: &Record, number: u64, mapping: &Mapping, words: &Words) 
         let is_always_column = ["line", "first_station", "last_station"].contains(&meaning.name());
         let layout = if is_always_column { Layout::Wide } else { mapping.layout };
         let read = columns.iter().map(|column| describe_column(column, layout, words)).collect::<Vec<_>>();
-        rows.push(row(words.plain(&format!("meaning-{}", meaning.name())), "", read.join(" / ")));
+        rows.push(row(words.message(&format!("meaning-{}", meaning.name())), "", read.join(" / ")));
     }
     for (contest, column) in &mapping.constituencies {
         rows.push(row(
@@ -95,7 +95,7 @@ fn mapping_view(record: &Record, number: u64, mapping: &Mapping, words: &Words) 
         let columns = mapping.accounts.get(&account).map(|columns| join_columns(columns, " + "));
         let read: Vec<String> = columns.into_iter().chain(texts(account.name())).collect();
         if !read.is_empty() {
-            rows.push(row(words.plain(&format!("account-{}", account.name())), account.name(), read.join("; ")));
+            rows.push(row(words.message(&format!("account-{}", account.name())), account.name(), read.join("; ")));
         }
     }
     MappingView { files: describe_files(record, number, words), notes: notes(record, mapping, words), rows }
@@ -149,7 +149,7 @@ fn quote(text: &str, words: &Words) -> String {
 /// Describes a column. In a table with one column per station, it is described as a row.
 fn describe_column(column: &Column, layout: Layout, words: &Words) -> String {
     if let Some(part) = &column.file {
-        let label = words.plain(match part.as_str() {
+        let label = words.message(match part.as_str() {
             "folder" => key!("mapping-folder"),
             "sheet" => key!("mapping-sheet"),
             _ => key!("mapping-name"),

@@ -230,7 +230,7 @@ impl RoundFormatter<'_> {
         rows.push(row(tr!(words, "ranked-active"), None, false, &|round| Some(active_votes(round))));
         rows.push(row(tr!(words, "ranked-quota"), None, false, &|round| Some(round.quota)));
         for reason in rounds.iter().flat_map(|round| round.inactive.keys()).collect::<BTreeSet<_>>() {
-            let name = words.plain(&format!("ranked-inactive-{}", reason.name()));
+            let name = words.message(&format!("ranked-inactive-{}", reason.name()));
             rows.push(row(name, None, true, &|round| Some(round.inactive.get(reason).copied().unwrap_or(0))));
         }
         let head = (1..=rounds.len() as u64).map(|number| tr!(words, "ranked-round", round = number));

@@ -150,7 +150,7 @@ fn comparisons(run: &[Step], names: &Names, words: &Words) -> Table<ComparisonRo
         Some(ComparisonRow {
             name: value(if step.values.contains_key("list") { "list" } else { "region" }),
             arithmetic: wording::arithmetic(comparison, words),
-            verdict: words.plain(verdict),
+            verdict: words.message(verdict),
             met: comparison.met,
         })
     });

@@ -28,7 +28,7 @@ pub(crate) fn election(election: &Election, words: &Words) -> String {
     let first = kinds().next().flatten().filter(|_| is_placeholder(&election.title, &election.id));
     match first.filter(|_| kinds().all(|key| key.is_some())) {
         None => election.title.get(words.language()).to_owned(),
-        Some(first) if kinds().all(|key| key == Some(first)) => words.plain(first),
+        Some(first) if kinds().all(|key| key == Some(first)) => words.message(first),
         Some(_) if election.contests.iter().all(is_majilis) => tr!(words, "kind-majilis"),
         Some(_) => tr!(words, "kind-several"),
     }
@@ -63,7 +63,7 @@ pub(crate) fn contest(election: &Election, contest: &Contest, words: &Words) -> 
     }
     let key = kind_key(election, first).filter(|_| !has_title(first));
     let name = match key.filter(|key| others.all(|other| kind_key(election, other) != Some(key))) {
-        Some(key) => words.plain(key),
+        Some(key) => words.message(key),
         None => first.title.get(words.language()).to_owned(),
     };
     round.map_or(name.clone(), |round| format!("{name}, {round}"))
@@ -100,7 +100,7 @@ pub(crate) fn kind(record: &Record, contest: &Contest, words: &Words) -> String 
         }
         ContestKind::MajilisList => tr!(words, "kind-majilis-list"),
         ContestKind::Custom(rule) => super::law::describe_rule(contest, rule, words).join(". "),
-        _ => kind_key(election, contest).map_or_default(|key| words.plain(key)),
+        _ => kind_key(election, contest).map_or_default(|key| words.message(key)),
     }
 }
 

@@ -366,7 +366,11 @@ fn previous_round<'a>(
 }
 
 /// Returns an error if the edition has no rule for the contest's kind and round.
-fn validate_kind(contest: &Contest, edition: &Edition) -> Result<(), Error> {
+///
+/// # Errors
+///
+/// Returns the error that deciding the contest would give, whatever its votes.
+pub fn validate_kind(contest: &Contest, edition: &Edition) -> Result<(), Error> {
     let unknown = |kind, at: &Citation, missing: &str| {
         let (contest, edition) = (contest.id.clone(), edition.name().to_owned());
         Err(Error::KindUnknown { contest, kind, edition, at: at.clone(), missing: missing.to_owned() })

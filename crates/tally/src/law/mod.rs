@@ -42,6 +42,8 @@ pub use crate::citation::{Act, Citation};
 pub use annulment::{RepeatVoting, annulment_rule, repeat_voting_months};
 pub use assertions::{Assertion, NoAssertions, assertions};
 pub use certainty::{Certainty, OptionStanding, Standing, certainty};
+#[doc(hidden)]
+pub use decide::validate_kind;
 pub use decide::{Case, ContestResult, decide, decide_election};
 pub use edition::{
     ConstituencyRule, DataError, Edition, Evidence, Known, LaidDownIn, MaslikhatLists, MaslikhatSeats, Parameter,

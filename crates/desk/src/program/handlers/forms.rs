@@ -7,7 +7,9 @@ use saylau_tally::count::Account;
 use saylau_tally::outcome::DecisionKind;
 use saylau_tally::text::{Id, is_control};
 
-use super::setup::{additional_stations, election, errors, people, person, signatories, suspicious_stations};
+use super::setup::{
+    additional_stations, election, errors, people, person, signatories, suspicious_stations, unsupported_contests,
+};
 use super::views::typed_lines;
 use super::{Context, TEXT, frame, html, session, sheet, station, views};
 use crate::folder::{self, FolderError};
@@ -245,7 +247,13 @@ fn set_up(desk: &mut Desk, request: &Request, user: &Person, words: &Words) -> R
         }
         let files = election(form, words)?.files_signed_by(&signatories(form));
         match folder::load_from_texts(&files) {
-            Ok(definition) => (Some(files), definition),
+            Ok(definition) => {
+                let errors = unsupported_contests(&definition.election, form, words);
+                if !errors.is_empty() {
+                    return Ok(Response { status: 422, ..views::setup(&ctx, None, errors)? });
+                }
+                (Some(files), definition)
+            }
             // A position in the generated file means nothing to the user.
             Err(FolderError::Election(error)) => {
                 let error = error.message_in(words.language()).to_owned();

@@ -5,9 +5,9 @@ use std::collections::BTreeSet;
 use jiff::civil::Date;
 use saylau_i18n::tr;
 use saylau_job::{ElectionSetup, NewContest, NewMember, NewOption, NewStation, Signatories};
-use saylau_tally::Kind;
 use saylau_tally::election::Election;
 use saylau_tally::text::Id;
+use saylau_tally::{Kind, law};
 
 use crate::folder;
 use crate::night::{Error, Person, Role, Station};
@@ -74,7 +74,7 @@ pub(super) fn election(form: &Fields, words: &Words) -> Result<ElectionSetup, Fa
         let name = match kind {
             "custom" | SEVERAL => title.clone(),
             "akim" => tr!(words, "desk-akim"),
-            kind => words.plain(KINDS.iter().find(|(name, _)| *name == kind)?.1),
+            kind => words.message(KINDS.iter().find(|(name, _)| *name == kind)?.1),
         };
         let contest = NewContest { kind: known, title: name, options, seats };
         (!contest.options.is_empty()).then_some(contest)
@@ -134,6 +134,16 @@ pub(super) fn errors(form: &Fields, words: &Words) -> Vec<String> {
     };
     errors.extend(check_stations(form.get("stations"), &BTreeSet::new(), place, words));
     errors
+}
+
+/// Returns an error for each contest that the law of election day cannot decide.
+pub(super) fn unsupported_contests(election: &Election, form: &Fields, words: &Words) -> Vec<String> {
+    let edition = law::Edition::on(election.date);
+    let numbers = CONTESTS.filter(|number| rows(form.get(&format!("ballot{number}"))).next().is_some());
+    let unsupported = numbers
+        .zip(&election.contests)
+        .filter(|(_, contest)| edition.is_some_and(|edition| law::validate_kind(contest, edition).is_err()));
+    unsupported.map(|(ballot, _)| tr!(words, "desk-setup-no-rule", ballot)).collect()
 }
 
 /// Returns an error if the deputy chair is not a member or has another office.

@@ -10,7 +10,7 @@ mod ods;
 pub(super) mod text;
 pub(super) mod unseen;
 mod xls;
-mod xls_texts;
+mod xls_strings;
 mod xlsb;
 mod xlsx;
 

@@ -14,7 +14,7 @@ use super::cell::owned_text;
 use super::compound::Refusal::{self, Broken, TooLarge};
 use super::compound::{CUT, four, size, two, workbook};
 use super::text::{Layout, SheetText};
-use super::xls_texts::shared_texts;
+use super::xls_strings::shared_texts;
 use super::{Format, Library, broken};
 use crate::error::Error;
 use crate::opening::bounded::too_large;
