@@ -38,7 +38,7 @@ impl Seen {
         SeenWriter { marker: Marker::new(&self.0), buffer: Vec::new(), pending: 0 }
     }
 
-    /// Returns the duplicates. Call this after every thread has [finished](Noting::finish).
+    /// Returns the duplicates. Call this after every thread has [finished](SeenWriter::finish).
     ///
     /// # Errors
     ///
