@@ -340,7 +340,8 @@ fn library_supports_every_election_option() {
     let about_output = ["out", "steps", "key", "scanner", "json", "lang"];
     let command = saylau_cli::command_line();
     let options = command.find_subcommand("certify").unwrap().get_arguments().filter_map(|option| option.get_long());
-    for option in options.filter(|option| !about_output.contains(option)) {
+    // `--reading` was removed, and is declared only to name its replacement.
+    for option in options.filter(|option| !about_output.contains(option) && *option != "reading") {
         let error = president().option(option, "1").certify().unwrap_err().to_string();
         assert!(!error.contains("unknown option"), "{error}");
     }
