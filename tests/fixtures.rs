@@ -14,7 +14,8 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use libtest_mimic::{Arguments, Trial};
-use program::{Run, fixtures, saylau, saylau_with_threads, stride};
+use program::{Run, fixtures, saylau, saylau_with_threads};
+use saylau_testing::{Like, stride};
 use serde::Deserialize;
 use serde_json::{Value, json};
 
@@ -25,7 +26,7 @@ struct Expected {
     #[serde(default)]
     provisional: bool,
     edition: Option<String>,
-    /// Text that the output must contain.
+    /// Patterns that the output must contain.
     #[serde(default)]
     says: Vec<String>,
     #[serde(default)]
@@ -132,7 +133,7 @@ fn check(folder: &Path, is_thorough: bool) {
     assert_exit(&run, expected.exit);
     if let Some(error) = &expected.error {
         for text in [&error.place, &error.contains].into_iter().flatten() {
-            assert!(run.stderr.contains(text), "expected `{text}` in the message:\n{}", run.stderr);
+            assert!(run.stderr.contains_like(text), "expected `{text}` in the message:\n{}", run.stderr);
         }
         let stderr = certify(&out, 1, &["--lang", "ru"]).stderr;
         assert!(is_russian(&stderr), "not fully translated to Russian:\n{stderr}");
@@ -150,7 +151,7 @@ fn check(folder: &Path, is_thorough: bool) {
 
     let output = run.stderr + &run.stdout;
     for text in &expected.says {
-        assert!(output.contains(text), "expected `{text}` in the output:\n{output}");
+        assert!(output.contains_like(text), "expected `{text}` in the output:\n{output}");
     }
     let record: Value = serde_json::from_slice(&fs::read(out.join("record.json")).unwrap()).unwrap();
     for outcome in &expected.outcome {

@@ -13,9 +13,10 @@ use saylau::{
     Base, ControlFigure, Election, ElectionResult, Error, ErrorKind, Files, Input, Kind, Method, ReadAt, Rule,
     Threshold, Verdict,
 };
+use saylau_testing::{Like, stride};
 use serde_json::Value;
 
-use crate::program::{Run, fixtures, saylau_in, stride};
+use crate::program::{Run, fixtures, saylau_in};
 
 const TIE: &str = "candidate,votes\nAsh,40\nElm,30\nFir,30\n";
 const CANCELLED: &str = "ballot,choice,status\n1,Ash,cast\n2,Elm,cancelled\n3,Ash,cast\n4,Elm,cancelled\n5,Elm,cast\n";
@@ -130,7 +131,7 @@ fn certify_and_verify_work_in_memory() {
         let result = election.certify().unwrap();
         let inputs = Input::folder("election", result.election_files().unwrap());
         let verification = saylau::verify_with_inputs(&result.files(), &inputs).unwrap();
-        assert!(verification.passed() && verification.text(English).contains("rebuilt from the inputs"), "{line}");
+        assert!(verification.passed() && verification.text(English).contains_like("@verdict-passed()"), "{line}");
     }
 }
 
@@ -243,7 +244,8 @@ fn reading_has_columns_papers_and_questions_but_no_voters() {
 fn answered(mut election: Election, meanings: &[&str]) -> Result<ElectionResult, Error> {
     for meaning in meanings {
         let error = election.certify().unwrap_err();
-        let answer = error.questions()[0].answers().iter().find(|answer| answer.meaning(English).contains(meaning));
+        let answer =
+            error.questions()[0].answers().iter().find(|answer| answer.meaning(English).contains_like(meaning));
         election = election.answer(answer.unwrap_or_else(|| panic!("no answer “{meaning}” to {error}")));
     }
     election.certify()
@@ -264,7 +266,7 @@ fn question_offers_working_answers() {
             && question.text(Russian).contains("cancelled")
             && question.text(Russian) != question.text(English)
     );
-    for (meaning, elected) in [("leave these rows out", "Ash"), ("count them", "Elm")] {
+    for (meaning, elected) in [("@choice-skip-rows()", "Ash"), ("@choice-count-them()", "Elm")] {
         assert_eq!(answered(election.clone(), &[meaning]).unwrap().outcome()[0].elected(English), [elected]);
     }
     let table = president().ballots(Input::bytes("a.csv", "place,Xq,Ash,Elm\nA,912,510,402\nB,611,400,211\n"));
@@ -286,7 +288,7 @@ fn tie_and_runoff_work_in_memory() {
         .second_date(date(2005, 12, 18));
     let result = runoff.certify().unwrap();
     assert_eq!(result.outcome().iter().map(saylau::Outcome::kind).collect::<Vec<_>>(), ["runoff", "elected"]);
-    assert!(result.headline(English).starts_with("Fir is elected President"));
+    assert!(result.headline(English).starts_like("@headline-president(option=Fir)"));
 }
 
 #[test]
@@ -296,7 +298,10 @@ fn finding_blocks_until_accepted_with_reason() {
     let finding = &refusal.findings()[0];
     assert_eq!((finding.code(), finding.is_blocking(), finding.place()), ("ballot-repeated", true, Some(("a.csv", 6))));
     assert!(
-        answered(election.clone(), &["accepts"]).unwrap_err().to_string().contains("--reason TEXT has a placeholder")
+        answered(election.clone(), &["accepts"])
+            .unwrap_err()
+            .to_string()
+            .contains_like("@answer-has-placeholder(name=reason, value=TEXT)")
     );
     let result = election.option("accept", "ballot-repeated").option("reason", "scanned twice").certify().unwrap();
     assert!(result.findings()[0].is_warning() && !result.findings()[0].is_blocking());
@@ -307,31 +312,31 @@ fn library_enforces_command_guards() {
     let (votes, other) = (Input::bytes("a.csv", "candidate,votes\nAsh,70\nElm,30\n"), || Input::bytes("b.csv", TIE));
     let of = || president().ballots(votes.clone());
     for (election, expected) in vec![
-        (president(), "has no votes"),
-        (Election::stored(other()), "not a folder"),
-        (of().voters(90), "100 ballots but only 90 voters"),
-        (of().option("seats", 3), "does not use --seats"),
-        (of().option("seats", "many"), "--seats does not accept “many”"),
+        (president(), "@election-has-no-votes()"),
+        (Election::stored(other()), "@not-a-folder()"),
+        (of().voters(90), "@ballots-exceed-voters(ballots=100, voters=90)"),
+        (of().option("seats", 3), "@option-unused-by-rule(option=--seats)"),
+        (of().option("seats", "many"), "@invalid-option-value(option=seats, text=many)"),
         (of().control_figure(ControlFigure::Ballots(90)).control_figure(ControlFigure::Ballots(100)), "contradicts"),
         (of().list_threshold("Elm", Threshold::MAJORITY).option("list-threshold", "Elm=0"), "contradicts"),
-        (of().option("colour", "red"), "unknown option “colour”"),
-        (of().option("batch", true), "--batch needs --rule instant-runoff"),
-        (of().option("accept", "ballot-repeated"), "can only be used with --reason"),
+        (of().option("colour", "red"), "@unknown-option(option=colour)"),
+        (of().option("batch", true), "@option-requires-ranked(option=batch)"),
+        (of().option("accept", "ballot-repeated"), "@option-requires-other(other=--reason)"),
         (of().option("round", 2).second_round(other()), "--round 2"),
-        (of().option("profile", "uk-commons").option("column", "choice=1"), "--profile already defines"),
+        (of().option("profile", "uk-commons").option("column", "choice=1"), "@profile-with-file-options()"),
         (of().option("candidates", "Cargo.toml"), "Cargo.toml"),
-        (of().candidates(Input::bytes("a.csv", "name\nAsh\n")), "two inputs are called a.csv"),
-        (of().candidates(Input::path("a.csv")), "two inputs are called a.csv"),
-        (president().ballots(Input::bytes("../a.csv", TIE)), "is not a valid input name"),
-        (Election::new(Kind::Custom, date(2005, 12, 4)).ballots(other()), "specify what is elected"),
+        (of().candidates(Input::bytes("a.csv", "name\nAsh\n")), "@duplicate-input-name(path=a.csv)"),
+        (of().candidates(Input::path("a.csv")), "@duplicate-input-name(path=a.csv)"),
+        (president().ballots(Input::bytes("../a.csv", TIE)), "@invalid-input-name()"),
+        (Election::new(Kind::Custom, date(2005, 12, 4)).ballots(other()), "@election-not-described()"),
         (
             Election::new(Kind::Referendum, date(2005, 12, 4))
                 .ballots(Input::bytes("a.csv", "ballot,choice\n1,yes\n2,no\n3,yes\n")),
-            "the quorum depends",
+            "@quorum-needs-voters()",
         ),
     ] {
         let error = election.certify().unwrap_err().to_string();
-        assert!(error.contains(expected), "{expected}: {error}");
+        assert!(error.contains_like(expected), "{expected}: {error}");
     }
 }
 
@@ -343,7 +348,7 @@ fn library_supports_every_election_option() {
     // `--reading` was removed, and is declared only to name its replacement.
     for option in options.filter(|option| !about_output.contains(option) && *option != "reading") {
         let error = president().option(option, "1").certify().unwrap_err().to_string();
-        assert!(!error.contains("unknown option"), "{error}");
+        assert!(!error.contains_like("@unknown-option()"), "{error}");
     }
 }
 
@@ -451,7 +456,7 @@ fn errors_have_kind_and_source() {
     let error = |election: Election| election.certify().unwrap_err();
     let missing = error(president().ballots(Input::path("no/such.csv")));
     assert_eq!(missing.kind(), ErrorKind::Input);
-    assert!(std::error::Error::source(&missing).unwrap().to_string().contains("no such file"));
+    assert!(std::error::Error::source(&missing).unwrap().to_string().contains_like("@file-not-found()"));
     assert_eq!(error(president().ballots(Input::bytes("a.csv", CANCELLED))).kind(), ErrorKind::Question);
     assert_eq!(error(president().ballots(Input::bytes("a.csv", TIE))).kind(), ErrorKind::Undecided);
     let usage = error(president().ballots(Input::bytes("a.csv", TIE)).seats(0));

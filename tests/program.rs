@@ -40,16 +40,6 @@ pub(crate) fn fixtures() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("fixtures")
 }
 
-/// Returns `true` if `SAYLAU_EXHAUSTIVE` is set, as it is in `.ci/run`.
-pub(crate) fn is_exhaustive() -> bool {
-    env::var_os("SAYLAU_EXHAUSTIVE").is_some()
-}
-
-/// Returns the step at which a long sweep takes its cases: `quick`, or 1 in an exhaustive run.
-pub(crate) fn stride(quick: usize) -> usize {
-    if is_exhaustive() { 1 } else { quick }
-}
-
 /// Returns a command for the executable, with English messages.
 pub(crate) fn command() -> Command {
     let mut command = Command::new(EXECUTABLE);

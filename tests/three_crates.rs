@@ -9,6 +9,7 @@ use saylau_ingest::{ContestKind, CsvFile, Import};
 use saylau_record::record::Record;
 use saylau_report::{CertifyError, Language, certify};
 use saylau_tally::{Base, Method, Threshold, Verdict, Votes};
+use saylau_testing::{Like, assert_like};
 
 use crate::program::saylau;
 
@@ -127,7 +128,7 @@ fn command_verifies_library_output() {
 fn doubtful_input_and_overwriting_are_rejected() {
     let refusal = |import: Import| certify(&import.read().unwrap()).map(drop).unwrap_err();
     let bad = refusal(president(CsvFile::bytes("a.csv", "candidate,votes\nAsh,5\nElm,4O\n")));
-    assert_eq!(bad.to_string(), "not certified: a.csv:3:5: 4O is not a whole number.");
+    assert_like(bad.to_string(), "not certified: a.csv:3:5: @finding-votes-not-a-number(cell=4O)");
     let tie = refusal(president(CsvFile::bytes("a.csv", "candidate,votes\nAsh,4\nElm,3\nOak,3\n")));
     assert!(matches!(tie, CertifyError::Refused(reasons) if reasons.len() == 1));
     let ballots = president(CsvFile::bytes("a.csv", "choice\nAsh\nAsh\nElm\n"));
@@ -223,7 +224,7 @@ fn import_records_a_lot() {
         serde_json::to_value(&import.read().unwrap().outcomes().unwrap()[0]).unwrap()["verdict"].take()
     };
     assert_eq!(verdict(&import), serde_json::json!({"tie": {"among": ["Elm", "Fir"], "places": 1}}));
-    assert_eq!(import.clone().lot("Ash").read().unwrap_err().message(), "the lot “Ash” does not match any tie");
+    assert_like(import.clone().lot("Ash").read().unwrap_err().message(), "@lot-matches-no-tie(name=Ash)");
 
     let drawn = import.lot("fir");
     assert_eq!(verdict(&drawn), serde_json::json!({"runoff": ["Ash", "Fir"]}));
@@ -238,5 +239,5 @@ fn import_records_a_lot() {
 fn ingest_alone_rejects_signed_results() {
     let folder = crate::program::fixtures().join("oddities/a-nation-of-two-districts");
     let error = saylau_ingest::load(&folder, &saylau_ingest::Options::default()).unwrap_err();
-    assert!(error.message().contains("signed results"), "{}", error.message());
+    assert!(error.message().contains_like("@signed-needs-full-crate()"), "{}", error.message());
 }

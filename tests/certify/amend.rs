@@ -4,6 +4,7 @@ use std::fs;
 
 use saylau::{Election, Input, Language, verify_with_inputs};
 use saylau_record::digest::sha256;
+use saylau_testing::Like;
 use serde_json::{Value, json};
 
 use super::{Workdir, numbered};
@@ -69,7 +70,9 @@ fn row_appended_to_corrections_table_is_a_correction() {
     dir.save("o-election/r.csv", table + &line).stdout("certify o-election --out q");
     assert_eq!(dir.record_of("q")["replaces"], dir.digest_of("p"));
     dir.stdout("verify q --former p --former o --inputs o-election");
-    assert!(dir.stdout("verify p --inputs o-election").contains("changed since: election.toml, r.csv"));
+    assert!(
+        dir.stdout("verify p --inputs o-election").contains_like("@folder-changed-since(names=election.toml, r.csv)")
+    );
 }
 
 #[test]
@@ -116,7 +119,7 @@ fn in_memory_folder_keeps_history() {
     for (result, is_earlier) in [(&first, true), (&second, false)] {
         let verified = verify_with_inputs(&result.files(), &folder).unwrap();
         assert!(verified.passed());
-        assert_eq!(verified.text(Language::English).contains("an earlier state"), is_earlier);
+        assert_eq!(verified.text(Language::English).contains_like("@folder-changed-since()"), is_earlier);
     }
     assert_eq!(second.documents().record().replaces, Some(first.documents().record_sha256()));
 }
@@ -132,7 +135,7 @@ fn lot_lapses_with_notice_when_tie_ends() {
     dir.expect_exit(2, "certify o-election --lot Ash --out q");
     dir.save("r.csv", recount(&["N,Ash,30,31"])).stdout(RECOUNT);
     dir.stdout("protocol p --lang en --out p.html");
-    assert!(dir.read("p.html").split("Annex 1").next().unwrap().contains("which fell to Elm, no longer applies"));
+    assert!(dir.read("p.html").split("Annex 1").next().unwrap().contains_like("@lot-obsolete(chosen=Elm)"));
     assert_eq!(dir.record_of("p")["decisions"][0]["chosen"], json!(["Oak"]));
 }
 
@@ -143,7 +146,7 @@ fn recount_clears_acceptance_of_fixed_finding() {
     dir.stdout(&format!("{CLUB} --accept boxes-not-accounted --reason lost"));
     dir.save("r.csv", recount(&["N,Ash,20,21"])).stdout(RECOUNT);
     assert_eq!(dir.record_of("p")["acceptances"], json!([]));
-    assert!(dir.read("p/findings.csv").contains("that the commission had accepted"));
+    assert!(dir.read("p/findings.csv").contains_like("@acceptance-obsolete()"));
 }
 
 #[test]
@@ -154,14 +157,22 @@ fn withdrawal_applies_only_to_its_constituency() {
         let asked = dir.save("a.csv", KIMS).expect_exit(2, &format!("{MAJILIS} --withdrawn Kim"));
         assert!(asked.contains("1=Kim") && asked.contains("2=Kim"), "{asked}");
         dir.save("c.csv", listed).stdout(&format!("{MAJILIS} {option}"));
-        assert!(dir.stdout("certify -q o-election --out o").contains("Kim (constituency 1) withdrew"));
+        assert!(
+            dir.stdout("certify -q o-election --out o").contains_like("@withdrew-after-vote(who=Kim (constituency 1))")
+        );
         let runoff = |rows: &str, day: &str| {
             dir.save("b.csv", format!("constituency,candidate,votes\n{rows}"));
             format!("certify o-election --second-round b.csv --second-date {day} --out p")
         };
         assert!(dir.stdout(&runoff("2,Oak,50\n2,Kim,65\n", "2004-10-03")).contains("--second-round FILE"));
-        assert!(dir.expect_exit(2, &runoff("2,Oak,70\n2,Kim,65\n", "2004-10-10")).contains("was held on 2004-10-03"));
-        assert!(dir.expect_exit(2, &runoff("1,Ash,40\n1,Kim,50\n", "2004-10-10")).contains("“Kim” withdrew"));
+        assert!(
+            dir.expect_exit(2, &runoff("2,Oak,70\n2,Kim,65\n", "2004-10-10"))
+                .contains_like("@runoff-date-differs(held=2004-10-03)")
+        );
+        assert!(
+            dir.expect_exit(2, &runoff("1,Ash,40\n1,Kim,50\n", "2004-10-10"))
+                .contains_like("@withdrawn-has-runoff-votes(name=“Kim”)")
+        );
         assert!(!dir.stdout(&runoff("1,Ash,40\n1,Fir,50\n", "2004-10-10")).contains("--second-round FILE"));
         let elected =
             [1, 2].map(|at| dir.record_of("p")["results"][at]["determinations"][0]["outcome"]["elected"].clone());
@@ -177,12 +188,12 @@ fn late_runoff_and_early_decision_warn() {
     dir.save("a.csv", KIMS).save("b.csv", "constituency,candidate,votes\n1,Ash,40\n1,Kim,50\n");
     for (day, warns) in [("2004-11-19", false), ("2004-11-20", true)] {
         dir.stdout(&format!("{MAJILIS} --second-round b.csv --second-date {day}"));
-        assert_eq!(dir.stdout("certify -q o-election --out o").contains("the deadline was 2004-11-19"), warns);
+        assert_eq!(dir.stdout("certify -q o-election --out o").contains_like("@runoff-late(last=2004-11-19)"), warns);
     }
     let dir = Workdir::new();
     for (day, warns) in [("2024-06-09", false), ("2024-06-08", true)] {
         dir.save("a.csv", "candidate,votes\nAsh,5\nElm,5\n").stdout(&format!("{CLUB} --lot Ash --decided-on {day}"));
-        assert_eq!(dir.stdout("certify -q o-election --out o").contains("before the vote on"), warns);
+        assert_eq!(dir.stdout("certify -q o-election --out o").contains_like("@decision-before-vote()"), warns);
     }
 }
 

@@ -5,10 +5,10 @@ use std::fmt::Write;
 use jiff::civil::date;
 use saylau::Language::English;
 use saylau::{Area, Election, ElectionResult, Input, Kind, Rule, verify_with_inputs};
+use saylau_testing::{Like, stride};
 
 use super::totals::Rng;
 use super::{Workdir, numbered};
-use crate::program::stride;
 use crate::verify::second_program;
 
 const DECISION: &str = "--reason Stuffing --decided-by Court --decided-on 2005-12-08";
@@ -45,7 +45,7 @@ impl Workdir {
 #[track_caller]
 fn assert_contains(text: &str, parts: &[&str]) {
     for part in parts {
-        assert!(text.contains(part), "{part:?} is not in:\n{text}");
+        assert!(text.contains_like(part), "{part:?} is not in:\n{text}");
     }
 }
 
@@ -113,34 +113,38 @@ fn repeat_voting_decides_the_presidency_again() {
     assert_contains(
         &output,
         &[
-            "The vote in S is annulled (Court, 8 December 2005): Stuffing.",
-            "1 of 3 stations, which is at least a quarter",
-            "repeat voting to come: 1",
-            "Nobody is elected yet.",
+            "@annulment-decision(places=S, author=Court, date=8 December 2005, reason=Stuffing, area=region)",
+            "@step-quarter-of-stations-annulled(annulled=1, all=3)",
+            "@annulment-repeat-votings(number=1)",
+            "@stand-counting()",
             "saylau certify first-election --repeat-voting FILE --repeat-date DAY",
         ],
     );
-    dir.assert_stops("first-election --accept repeat-voting-pending --reason Enough", 3, "whatever was accepted");
+    dir.assert_stops("first-election --accept repeat-voting-pending --reason Enough", 3, "@refusal-missing()");
 
     dir.save("other.csv", "station,invalid,Ash,Elm\n2,0,100,300\n");
     dir.assert_stops("first-election --repeat-voting other.csv --repeat-date 2006-01-15", 2, "“2”");
     dir.save("again.csv", "station,invalid,Elm,Ash\n3,4,300,100\n");
-    dir.assert_stops("first-election --repeat-voting again.csv --repeat-date 2005-12-05", 2, "before the annulment");
+    dir.assert_stops(
+        "first-election --repeat-voting again.csv --repeat-date 2005-12-05",
+        2,
+        "@repeat-before-annulment()",
+    );
     for out in ["final", "same"] {
         assert_contains(
             &dir.amend("--repeat-voting again.csv --repeat-date 2006-01-15", out),
-            &["Elm is elected President."],
+            &["@headline-president(option=Elm)"],
         );
     }
     assert_contains(&dir.read("final/results.csv"), &["contest,station,S,nation,3,1,1000,4,100,300"]);
     assert_eq!(dir.record("final").replaces, Some(dir.record("first").sha256().unwrap()));
     assert_contains(
         &dir.protocol_text("final"),
-        &["The repeat voting of 15 January 2006 is counted instead.", "Annulled figures", "900"],
+        &["@annulment-repeated(date=15 January 2006)", "@section-annulled()", "900"],
     );
 
     dir.save("recount.csv", "date,author,reason,station,figure,old,new\n2006-01-16,Chair,Recount,3,Elm,300,290\n");
-    assert_contains(&dir.amend("--corrections recount.csv", "corrected"), &["Stations with corrected figures: 3."]);
+    assert_contains(&dir.amend("--corrections recount.csv", "corrected"), &["@notice-corrected(list=3)"]);
     assert_eq!(dir.votes_in("corrected"), [[650, 730]]);
 }
 
@@ -148,18 +152,18 @@ fn repeat_voting_decides_the_presidency_again() {
 fn annulment_changes_winner_or_leaves_seat_open() {
     let dir = Workdir::with_first_result(MAJILIS, "--kind majilis-constituency --date 2004-09-19");
     dir.assert_stops(&format!("first-election --annul station=102 {DECISION}"), 2, "--votes-again no");
-    dir.assert_stops(&format!("first-election --annul station=103 {DECISION}"), 2, "no such place");
+    dir.assert_stops(&format!("first-election --annul station=103 {DECISION}"), 2, "@place-not-found()");
     assert_contains(
         &dir.amend(&format!("--annul station=102 --votes-again no {DECISION}"), "second"),
-        &["Ash is elected"],
+        &["@text-elected(option=Ash)"],
     );
     dir.assert_stops(
         &format!("first-election --annul constituency=2 --votes-again yes {DECISION}"),
         2,
-        "repeat election",
+        "@repeat-election-required()",
     );
     let output = dir.amend(&format!("--annul constituency=2 {DECISION}"), "third");
-    assert_contains(&output, &["Nobody is elected there until a repeat election.", "repeat election to come: 1"]);
+    assert_contains(&output, &["@annulment-seat-open()", "@annulment-repeat-elections(number=1)"]);
     assert_eq!(dir.votes_in("third"), [[300, 200]]);
     assert_eq!(dir.record("third").closeness.len(), 1);
     dir.stdout("export third --out export");
@@ -174,7 +178,7 @@ fn annulled_station_of_the_kurultai_votes_again() {
     dir.assert_stops(&format!("first-election {annul}"), 3, "repeat-voting-pending");
     dir.save("again.csv", "station,invalid,Ash,Elm\n3,4,100,300\n");
     let output = dir.amend(&format!("{annul} --repeat-voting again.csv --repeat-date 2026-09-13"), "final");
-    assert_contains(&output, &["at least a quarter", "Art. 95]"]);
+    assert_contains(&output, &["@step-quarter-of-stations-annulled()", "Art. 95]"]);
     assert_eq!(dir.votes_in("final"), [[650, 740]]);
 }
 
@@ -200,7 +204,7 @@ fn annulment_distinguishes_rounds() {
     dir.save("again.csv", "station,Oak,Yew\n202,20,25\n");
     let output =
         dir.amend(&format!("{annul} --annul-in {runoff} --repeat-voting again.csv --repeat-date 2005-12-18"), "again");
-    assert_contains(&output, &["Oak is elected"]);
+    assert_contains(&output, &["@text-elected(option=Oak)"]);
     dir.amend(&format!("--annul constituency=2 {DECISION}"), "open");
     let outcomes = dir.record("open").results.into_iter().flat_map(|result| result.determinations);
     assert_eq!(
@@ -216,7 +220,7 @@ fn quorum_asks_whether_annulled_voters_count() {
     let annul = format!("--annul station=3 --votes-again no {DECISION}");
     dir.assert_stops(&format!("first-election {annul}"), 3, "--ruling");
     let output = dir.amend(&format!("{annul} --ruling with-annulled-voters"), "ruled");
-    assert_contains(&output, &["Turnout is 60.00% without the annulled places, and 70.00% with them."]);
+    assert_contains(&output, &["@annulment-turnout(without=60.00%, with=70.00%)"]);
     assert_eq!(dir.record("ruled").results[0].determinations[0].outcome.name(), "not-valid");
 }
 
@@ -234,7 +238,7 @@ fn annulment_drops_findings_and_corrections_of_station() {
     );
     dir.amend("--corrections recount.csv", "final");
     assert_eq!(dir.votes_in("final"), [[550, 439]]);
-    assert_contains(&dir.read("final/report.html"), &["Corrected before the annulment at station 3", "900 → 800"]);
+    assert_contains(&dir.read("final/report.html"), &["@annulled-corrected(station=3)", "900 → 800"]);
 }
 
 #[test]
@@ -245,9 +249,9 @@ fn station_without_a_protocol_can_be_annulled() {
     dir.stdout("certify votes.csv --kind president --date 1999-01-10 --voters register.csv --provisional --out first");
     assert_contains(
         &dir.amend(&format!("--annul station=3 --votes-again no {DECISION}"), "final"),
-        &["Ash is elected"],
+        &["@headline-president(option=Ash)"],
     );
-    assert_contains(&dir.read("final/report.html"), &["Without a protocol: 3."]);
+    assert_contains(&dir.read("final/report.html"), &["@annulled-no-protocol(list=3)"]);
 }
 
 #[test]
@@ -256,9 +260,12 @@ fn ranked_count_leaves_out_annulled_ballots() {
     let header = "ballot,station,rank 1,rank 2";
     let dir = Workdir::with_first_result(&numbered(header, &rows), "--rule instant-runoff --date 2005-12-04");
     let output = dir.amend(&format!("--annul station=2 --votes-again yes {DECISION} --provisional"), "annulled");
-    assert_contains(&output, &["Repeat voting is awaited."]);
+    assert_contains(&output, &["@annulment-awaited()"]);
     dir.save("again.csv", numbered(header, &[("2,Elm,Fir", 3), ("2,Fir,Elm", 2), ("2,Ash,Elm", 1)]));
-    assert!(dir.amend("--repeat-voting again.csv --repeat-date 2005-12-18", "final").contains("Elm is elected"));
+    assert!(
+        dir.amend("--repeat-voting again.csv --repeat-date 2005-12-18", "final")
+            .contains_like("@headline-elected(option=Elm)")
+    );
 }
 
 #[test]
@@ -286,8 +293,11 @@ fn annulments_and_withdrawals_pass_up_through_the_commissions() {
     dir.sign_part("B", "station,Elm,Ash,Fir\n3,400,100,2\n4,50,60,1\n", options);
     dir.stdout("certify A B --lower-commissions lower --out first");
     let output = dir.amend(&format!("--annul station=4 --votes-again no {DECISION}"), "nation");
-    let notices =
-        ["station 2 is annulled (A: Court,", "station 4 is annulled (Court,", "stayed on the ballot paper: Fir."];
+    let notices = [
+        "@annulment-decision(places=2, author=A: Court, count=one, area=station)",
+        "@annulment-decision(places=4, author=Court, count=one, area=station)",
+        "@notice-withdrawn(list=Fir)",
+    ];
     assert_contains(&output, &notices);
     assert_contains(dir.protocol_text("nation").split("Annulled figures").next().unwrap(), &notices);
     assert_eq!(dir.votes_in("nation"), [[400, 600, 3]]);
@@ -298,7 +308,7 @@ fn verifiers_reject_counted_station_marked_as_annulled() {
     let dir = Workdir::with_first_result(VOTES, "--kind president --date 1999-01-10");
     dir.amend(&format!("--annul station=3 --votes-again no {DECISION}"), "forged");
     dir.save("forged/record.json", dir.read("forged/record.json").replace(r#""station":"3""#, r#""station":"2""#));
-    assert_contains(&dir.run("verify forged", &[]).output(), &["no votes of an annulled station"]);
+    assert_contains(&dir.run("verify forged", &[]).output(), &["@expected-no-annulled-votes()"]);
     if let Some((_, printed)) = second_program::check(&dir.path().join("forged")) {
         assert_contains(&printed, &["an annulled station is not treated as its annulment says"]);
     }

@@ -5,6 +5,7 @@ use std::fs;
 use saylau::{Election, Files, Input, Language};
 use saylau_record::private_key::PrivateKey;
 use saylau_record::record::{Record, record_at};
+use saylau_testing::Like;
 use serde_json::Value;
 
 use super::{Workdir, numbered, outcome};
@@ -34,7 +35,7 @@ impl Workdir {
         let part = out.trim_end_matches(char::is_numeric);
         let signing = self.save(&format!("{out}.csv"), table).commission("lower", part);
         let output = self.stdout(&format!("certify {out}.csv {options} --part {part} {signing} --out {out}"));
-        assert!(output.starts_with("These figures cover only a part") && !output.contains("elected"), "{output}");
+        assert!(output.starts_like("@outcome-figures()") && !output.contains("elected"), "{output}");
         self
     }
 
@@ -45,7 +46,7 @@ impl Workdir {
     #[track_caller]
     pub(super) fn assert_stops(&self, line: &str, code: i32, words: &str) {
         let output = self.certify_error(line, code);
-        assert!(output.contains(words), "{output}");
+        assert!(output.contains_like(words), "{output}");
     }
 
     /// Returns the text of a result's English protocol.
@@ -134,26 +135,26 @@ fn summary_table_is_published_and_checked() {
     assert_eq!(dir.record("turned"), dir.record("total-result"));
     dir.stdout("protocol total-result --lang en --out protocol.html");
     for page in ["protocol.html", "total-result/report.html"].map(|name| dir.read(name)) {
-        assert!(page.contains("Summary table") && page.contains(">850<") && page.contains(">Total<"));
+        assert!(page.contains_like("@parts-title()") && page.contains(">850<") && page.contains(">Total<"));
     }
     dir.stdout("export total-result --out tables");
     assert!(dir.read("tables/parts.csv").contains(",nation,B,Elm,850\n"));
     dir.save("turned/record.json", dir.read("turned/record.json").replace("[70,850,70]", "[71,850,70]"));
-    assert!(record_at(&dir.path().join("turned")).unwrap_err().to_string().contains("add up to the totals"));
+    assert!(record_at(&dir.path().join("turned")).unwrap_err().to_string().contains_like("@expected-rows-add-up()"));
 }
 
 #[test]
 fn missing_part_blocks_until_added_or_waived() {
     let dir = two_districts();
-    dir.assert_stops("A --lower-commissions lower", 3, "No result of B is counted");
+    dir.assert_stops("A --lower-commissions lower", 3, "@finding-part-missing(part=B, vote=any)");
     assert!(
         dir.stdout("certify A --lower-commissions lower --provisional -q --out early")
-            .contains("Nobody is elected yet")
+            .contains_like("@stand-counting()")
     );
     let output =
         dir.stdout("certify A --lower-commissions lower --accept part-missing --reason Flood -q --out without");
-    assert!(output.starts_with("Ash is elected President.\nNo result of B is counted."), "{output}");
-    assert!(dir.stdout("certify without-election A B --out all").contains("Elm is elected President."));
+    assert!(output.starts_like("@headline-president(option=Ash)\n@finding-part-missing(part=B, vote=any)"), "{output}");
+    assert!(dir.stdout("certify without-election A B --out all").contains_like("@headline-president(option=Elm)"));
     assert_eq!(dir.record("all").replaces, dir.record("without").sha256().ok());
 }
 
@@ -161,21 +162,16 @@ fn missing_part_blocks_until_added_or_waived() {
 fn result_not_signed_by_published_commission_is_rejected() {
     let dir = two_districts();
     dir.assert_stops("A B", 2, "--lower-commissions FILE");
-    dir.assert_stops(&format!("B {BOTH}"), 3, "below/B/2-B is the same as below/B/B");
-    dir.assert_stops(&format!("{BOTH} --kind senate"), 2, "none of the results belongs to this election");
-    dir.assert_stops(&format!("{BOTH} --skip station=1"), 2, "remove this setting");
-    dir.assert_stops(&format!("B.csv {BOTH}"), 2, "B.csv: not a result");
+    dir.assert_stops(&format!("B {BOTH}"), 3, "@finding-below-repeated(result=below/B/2-B, other=below/B/B)");
+    dir.assert_stops(&format!("{BOTH} --kind senate"), 2, "@no-matching-results()");
+    dir.assert_stops(&format!("{BOTH} --skip station=1"), 2, "@option-unused-for-parts()");
+    dir.assert_stops(&format!("B.csv {BOTH}"), 2, "B.csv: @not-lower-result()");
     let signed_by_a = format!("--part B {}", dir.commission("lower", "A"));
     for (out, options, code, words) in [
-        ("whole", "", 2, "--part NAME"),
-        ("third", "--part C", 2, "Which lower commission is “C”?"),
-        (
-            "unsigned",
-            "--part B --commission lower/B.csv",
-            3,
-            "No member of the commission signed the result below/B/unsigned",
-        ),
-        ("others", &signed_by_a, 3, "below/B/others names another commission"),
+        ("whole", "", 2, "@result-not-part()"),
+        ("third", "--part C", 2, "@ask-lower-commission(part=C)"),
+        ("unsigned", "--part B --commission lower/B.csv", 3, "@finding-below-unsigned(result=below/B/unsigned)"),
+        ("others", &signed_by_a, 3, "@finding-below-other-commission(result=below/B/others)"),
     ] {
         dir.stdout(&format!("certify B.csv {PRESIDENT} {options} --out {out}"));
         dir.assert_stops(&format!("A {out} --lower-commissions lower"), code, words);
@@ -186,21 +182,21 @@ fn result_not_signed_by_published_commission_is_rejected() {
         ("B/record.json", "{", ""),
     ] {
         let signed = dir.read(file);
-        dir.save(file, signed.replace(from, to)).assert_stops(BOTH, 3, "/B is not what its commission signed");
+        dir.save(file, signed.replace(from, to)).assert_stops(BOTH, 3, "@finding-below-altered(result=[..]/B)");
         dir.save(file, signed);
     }
     dir.sign_part("B1", &dir.read("B.csv"), "--kind president --date 2011-04-03");
-    dir.assert_stops("A B1 --lower-commissions lower", 3, "below/B/B1 uses a different election definition");
+    dir.assert_stops("A B1 --lower-commissions lower", 3, "@finding-below-other-election(result=below/B/B1)");
 }
 
 #[test]
 fn replaced_or_conflicting_results_are_rejected() {
     let dir = two_districts();
     dir.sign_part("B1", &dir.read("B.csv").replace("600", "601"), PRESIDENT);
-    dir.assert_stops(&format!("B1 {BOTH}"), 3, "B has two results, below/B/B and below/B/B1");
+    dir.assert_stops(&format!("B1 {BOTH}"), 3, "@finding-part-repeated(part=B, result=below/B/B, other=below/B/B1)");
     dir.recount(1, "Ash", 400, 401);
     dir.stdout(&format!("certify A-election --corrections recount.csv {} --out A2", dir.commission("lower", "A")));
-    dir.assert_stops(BOTH, 2, "the commission of A has replaced this result; specify A2 instead");
+    dir.assert_stops(BOTH, 2, "@part-replaced(part=A, path=A2)");
     dir.recount(1, "Ash", 401, 403);
     dir.stdout(&format!("certify A-election --corrections recount.csv {} --out A3", dir.commission("lower", "A")));
     let last = outcome(&[("Ash", 773), ("Elm", 1300), ("Fir", 140)], "elected", &["Elm"]);
@@ -211,7 +207,7 @@ fn replaced_or_conflicting_results_are_rejected() {
 fn station_in_two_parts_needs_separate_numbering() {
     let dir = two_districts();
     dir.sign_part("C", &format!("{HEADER}002,900,5,100,200,50\n5,800,3,130,250,20\n"), PRESIDENT);
-    dir.assert_stops(&format!("C {BOTH}"), 3, "Station 002 is in the results of both A and C");
+    dir.assert_stops(&format!("C {BOTH}"), 3, "@finding-station-in-two-parts(station=002, other=A, part=C)");
     let found = dir.certify(&format!("C {BOTH} --column station=part,station"), &[]);
     assert_eq!(found, [outcome(&[("Ash", 1000), ("Elm", 1750), ("Fir", 210)], "elected", &["Elm"])].into());
 }
@@ -220,9 +216,9 @@ fn station_in_two_parts_needs_separate_numbering() {
 fn spelling_variants_do_not_split_votes() {
     let dir = two_districts();
     dir.sign_part("C", &numbered("ballot,choice", &[("Ash", 30), ("Elmova", 50)]), PRESIDENT);
-    dir.assert_stops(&format!("C {BOTH}"), 3, "The result of A has no line for Elmova");
-    dir.assert_stops(&format!("C {BOTH} --candidates Ash,Elm,Fir"), 2, "Who is “Elmova”?");
-    dir.assert_stops(&format!("C {BOTH} --same Elmova=Elm"), 3, "The result of C has no line for Fir");
+    dir.assert_stops(&format!("C {BOTH}"), 3, "@finding-part-lacks-option(part=A, options=Elmova)");
+    dir.assert_stops(&format!("C {BOTH} --candidates Ash,Elm,Fir"), 2, "@ask-name-not-listed(name=Elmova)");
+    dir.assert_stops(&format!("C {BOTH} --same Elmova=Elm"), 3, "@finding-part-lacks-option(part=C, options=Fir)");
     let found = dir.certify(&format!("C {BOTH} --same Elmova=Elm --accept part-lacks-option --reason None"), &[]);
     assert_eq!(found, [outcome(&[("Ash", 800), ("Elm", 1350), ("Fir", 140)], "elected", &["Elm"])].into());
 }
@@ -242,7 +238,7 @@ fn runoff_aggregates_with_or_without_first_round() {
     let second = "station,on_list,invalid,Elm,Ash\n3,900,2,290,310\n4,800,1,200,210\n";
     dir.sign_part("B2", second, "--kind president --date 2005-12-18 --round 2");
     dir.sign_part("B3", second, "--kind president --date 2005-12-18");
-    dir.assert_stops("first-election A2", 3, "No result of B is counted for");
+    dir.assert_stops("first-election A2", 3, "@finding-part-missing(part=B, vote=other)");
     for line in [
         "A2 B B2 --lower-commissions lower",
         "A2 B --second-round B3 --lower-commissions lower",
@@ -315,7 +311,7 @@ fn assumption_of_part_warns_if_decisive() {
     dir.sign_part("A", "station,on_list,Ash,Elm,Fir\n1,900,302,190,110\n2,800,200,120,80\n", options);
     dir.sign_part("B", &format!("{HEADER}3,900,5,306,280,20\n4,800,3,212,190,20\n"), options);
     let output = dir.stdout(&format!("certify {BOTH}"));
-    assert!(output.contains("This outcome holds if no invalid ballots were left out; 2 would change it."), "{output}");
+    assert!(output.contains_like("@outcome-assumes-no-invalid(place=, fewest=2)"), "{output}");
 }
 
 #[test]
@@ -352,7 +348,7 @@ fn senate_seats_stay_separate_when_aggregated() {
     dir.sign_part("B", "region,electors,present,Oak,Yew,Pine\nAktobe,150,140,100,25,10\n", options);
     let output = dir.stdout(&format!("certify {BOTH}"));
     assert!(
-        output.contains("term: Ash is elected. Three-year term: Elm is elected. Election of the Senate: Oak is"),
+        output.contains_like("@headline-office(title=@title-six-year-term(), options=Ash, options-plural=one) @headline-office(title=@title-three-year-term(), options=Elm, options-plural=one) @title-senate(): Oak is"),
         "{output}"
     );
 }
@@ -374,24 +370,24 @@ fn late_part_voids_lot_and_new_name_is_a_question() {
     dir.sign_part("B", "candidate,votes\nAsh,15\nElm,25\n", options);
     dir.sign_part("C", "candidate,votes\nAshe,9\nElm,7\nFir,1\n", options);
     dir.stdout(&format!("certify {BOTH} --accept part-missing --accept part-lacks-option --reason Late --lot Ash"));
-    assert!(dir.certify_error("total-election C", 2).contains("Who is “Ashe”?"));
+    assert!(dir.certify_error("total-election C", 2).contains_like("@ask-new-name(name=Ashe)"));
     let output = dir.output("certify total-election C --confirm name=Ashe --out all");
-    assert!(output.contains("no longer applies"), "{output}");
+    assert!(output.contains_like("@lot-obsolete()"), "{output}");
 }
 
 #[test]
 fn accepted_findings_of_part_appear_in_national_documents() {
     let dir = two_districts();
     let region = format!("A --lower-commissions lower --part North {}", dir.commission("regions", "North"));
-    dir.assert_stops(&region, 3, "accepts a result without the votes of B: saylau certify");
+    dir.assert_stops(&region, 3, "@if-accepted-without-parts(parts=B): saylau certify");
     dir.stdout(&format!("certify {region} --accept part-missing --reason Snowstorm --out North"));
     assert!(dir.protocol_text("North").contains("Territory: North"));
     assert!(
         dir.stdout("certify North --lower-commissions regions --out nation")
-            .contains("North: No result of B is counted.")
+            .contains_like("North: @finding-part-missing(part=B, vote=any)")
     );
     for text in [dir.protocol_text("nation"), dir.read("nation/report.html")] {
-        assert!(text.contains("Accepted by lower commissions") && text.contains("Snowstorm"), "{text}");
+        assert!(text.contains_like("@section-accepted-below()") && text.contains("Snowstorm"), "{text}");
     }
     dir.stdout("verify nation --inputs nation-election");
 }
@@ -400,10 +396,13 @@ fn accepted_findings_of_part_appear_in_national_documents() {
 fn accepting_duplicate_station_reports_what_is_excluded() {
     let dir = two_districts();
     dir.sign_part("C", &format!("{HEADER}2,900,5,100,200,50\n5,800,3,130,250,20\n"), PRESIDENT);
-    dir.assert_stops(&format!("C {BOTH}"), 3, "If the commission accepts it, with 1 row not counted");
+    dir.assert_stops(&format!("C {BOTH}"), 3, "@if-accepted-without-rows(rows=1, rows-plural=one)");
     dir.stdout(&format!("certify C {BOTH} --accept station-in-two-parts --reason Twice --out nation"));
     let text = dir.protocol_text("nation");
-    assert!(text.contains("That of C is not counted.") && text.contains("Rows of the files that are not counted: 1."));
+    assert!(
+        text.contains_like("@finding-station-in-two-parts(part=C)")
+            && text.contains_like("@protocol-rows-not-counted(rows=1)")
+    );
 }
 
 #[test]
@@ -411,13 +410,13 @@ fn aggregate_ignores_part_titles_and_asks_about_differing_questions() {
     let (dir, vote) = (Workdir::new(), "--kind referendum --date 2024-10-06 --amends-constitution no");
     dir.sign_part("A", "station,on_list,invalid,yes,no\n1,150,0,70,40\n", &format!("{vote} --title Plant?"));
     dir.sign_part("B", "station,on_list,invalid,yes,no\n2,150,0,50,50\n", &format!("{vote} --title Dam?"));
-    let question = "“Plant?” and “Dam?” would be added up";
-    assert!(dir.run(&format!("certify {BOTH} --out nation"), &[]).stderr.contains(question));
+    let question = "@ask-merge-questions(first=Plant?, second=Dam?)";
+    assert!(dir.run(&format!("certify {BOTH} --out nation"), &[]).stderr.contains_like(question));
     dir.stdout(&format!("certify {BOTH} --confirm several-votes=questions --out nation"));
     let text = dir.protocol_text("nation");
     assert!(!text.contains("Plant?"), "{text}");
     dir.stdout("certify A --lower-commissions lower --provisional --out early");
-    assert!(dir.certify_error("early-election B", 2).contains(question));
+    assert!(dir.certify_error("early-election B", 2).contains_like(question));
 }
 
 #[test]
@@ -481,7 +480,7 @@ fn composition_includes_runoff_winner_and_list_without_candidates() {
     dir.stdout("certify plain-election --candidates names.csv --out later");
     for text in ["once", "later"].map(|result| dir.protocol_text(result)) {
         assert!(
-            text.contains("Labour 4 four") && text.contains("Green 2 two") && !text.contains("Party not stated"),
+            text.contains("Labour 4 four") && text.contains("Green 2 two") && !text.contains_like("@seats-no-party()"),
             "{text}"
         );
     }
@@ -490,7 +489,9 @@ fn composition_includes_runoff_winner_and_list_without_candidates() {
         .stdout("certify plain-election --lists few.csv --out few");
     let text = dir.protocol_text("few");
     assert!(
-        text.contains("Vacant 1 one") && !text.contains("seat is still open") && !text.contains("Not filled yet"),
+        text.contains("Vacant 1 one")
+            && !text.contains_like("@stand-seats-open(seats-plural=one)")
+            && !text.contains_like("@seats-open()"),
         "{text}"
     );
 }
@@ -501,5 +502,5 @@ fn observer_stations_are_compared_across_constituencies() {
     dir.save("all.csv", "constituency,station,candidate,votes\n1,11,Ash,60\n1,11,Elm,40\n2,21,Fir,51\n2,21,Oak,44\n")
         .save("seen.csv", "station,candidate,votes\n11,Ash,60\n11,Elm,40\n21,Fir,51\n21,Oak,44\n")
         .stdout("certify all.csv --kind majilis-constituency --date 2023-03-19 --out o");
-    assert!(dir.stdout("diff o seen.csv").contains("agree: 2 of 2"));
+    assert!(dir.stdout("diff o seen.csv").contains_like("@observed-agree(agreeing=2, stations=2)"));
 }

@@ -1,9 +1,11 @@
 //! Tests the composition of a chamber: deputies' parties, and the two senators of each region.
 
+use saylau_testing::Like;
+
 use super::{Workdir, numbered};
 
 const SENATE: &str = "certify a.csv --kind senate --date 2022-08-24 --out out";
-const BOTH: &str = "Six-year term: Ash is elected. Three-year term: Elm is elected.";
+const BOTH: &str = "@headline-office(title=@title-six-year-term(), options=Ash, options-plural=one) @headline-office(title=@title-three-year-term(), options=Elm, options-plural=one)";
 
 fn sitting(header: &str, long: &str, short: &str) -> String {
     format!(
@@ -41,7 +43,7 @@ fn each_term_elects_one_senator() {
     ] {
         let dir = Workdir::new();
         let output = dir.save("a.csv", table).stdout(&format!("{SENATE}{more}"));
-        assert!(output.contains(BOTH) && output.matches("only 1 of 20 regions").count() == 1, "{output}");
+        assert!(output.contains_like(BOTH) && output.matches("only 1 of 20 regions").count() == 1, "{output}");
         dir.stdout("verify out --inputs out-election");
     }
 }
@@ -52,7 +54,11 @@ fn runoff_keeps_its_term() {
     dir.save("a.csv", sitting("term", "6", "3").replace("10,105,20", "20,60,55")).stdout(SENATE);
     dir.save("b.csv", "region,term,electors,present,Elm,Fir\nAbai,3,150,140,60,75\n");
     let output = dir.stdout("certify out-election --second-round b.csv --second-date 2022-08-24 --out out");
-    assert!(output.contains("Ash is elected") && output.contains("Fir is elected"), "{output}");
+    assert!(
+        output.contains_like("@headline-office(options=Ash, options-plural=one)")
+            && output.contains_like("@headline-office(options=Fir, options-plural=one)"),
+        "{output}"
+    );
 }
 
 #[test]
@@ -71,6 +77,10 @@ fn vote_columns_of_terms_are_not_summed() {
     let line = format!("{SENATE} --voters 150 --present 140");
     let run = dir.run(&line, &[]);
     assert!(run.code == Some(2) && run.stderr.contains("votes=six-year term"), "{}", run.output());
-    assert!(dir.stdout(&format!("{line} --column votes=3 --column none=4")).contains("Ash is elected"));
-    assert!(dir.stdout(&format!("{line} --column votes=4 --column none=3")).contains("Elm is elected"));
+    assert!(
+        dir.stdout(&format!("{line} --column votes=3 --column none=4")).contains_like("@headline-elected(option=Ash)")
+    );
+    assert!(
+        dir.stdout(&format!("{line} --column votes=4 --column none=3")).contains_like("@headline-elected(option=Elm)")
+    );
 }

@@ -3,6 +3,8 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use saylau_testing::{Like, assert_like};
+
 use crate::program::{Run, command, fixtures, spawn, spawn_in};
 
 fn majilis_2004() -> PathBuf {
@@ -67,10 +69,11 @@ fn output_can_be_quiet_coloured_or_json() {
     assert_eq!(spawn(["tally", file, "--json"]).stdout, spawn(["tally", file, "--format", "json"]).stdout);
     let majilis = majilis_2004().into_os_string().into_string().unwrap();
     let run = spawn(["certify", &majilis, "-o", &out, "--color", "always"]);
-    assert!(run.stdout.contains("\n\u{1b}[1mOtan wins 7 of the 10 seats."), "{}", run.stdout);
+    assert!(run.stdout.contains_like("\n\u{1b}[1m@headline-seats(option=Otan, seats=7, all=10)"), "{}", run.stdout);
     let quiet = spawn(["certify", &majilis, "-o", &out, "--quiet"]).stdout;
     assert!(
-        quiet.starts_with("Otan wins 7 of the 10 seats.") && quiet.ends_with("6 lists missed the threshold.\n"),
+        quiet.starts_like("@headline-seats(option=Otan, seats=7, all=10)")
+            && quiet.ends_like("@stand-below(lists=6)\n"),
         "{quiet}"
     );
     let printed = spawn(["certify", &majilis, "-o", &out, "--json"]).stdout;
@@ -161,7 +164,7 @@ fn unnamed_contest_takes_election_title() {
     assert_eq!(spawn([Path::new("init"), &file].into_iter().chain(rule.map(Path::new))).code, Some(0));
     assert_eq!(spawn([Path::new("certify"), &town, Path::new("--out"), &out]).code, Some(0));
     let verified = spawn([Path::new("verify"), &out]).stdout;
-    assert!(verified.contains("not by the law of Kazakhstan: Mayor of the town."), "{verified}");
+    assert!(verified.contains_like("@standing-own-rule(contests=Mayor of the town)"), "{verified}");
     let page = fs::read_to_string(out.join("report.html")).unwrap();
     assert!(page.contains(r#""id":"contest","title":"Mayor of the town""#), "the list of stations says whose they are");
 }
@@ -189,9 +192,9 @@ fn certify_supports_law_and_party_list_rule() {
     };
     // D'Hondt by hand: 53,000, 26,500, 24,000, 23,000, 17,667, 13,250 and 12,000 are the seven largest averages.
     let lists = run("--rule party-list --seats 7 --method d-hondt --date 2024-06-09");
-    assert!(lists.contains("Red wins 4 of the 7 seats."), "{lists}");
+    assert!(lists.contains_like("@headline-seats(option=Red, seats=4, all=7)"), "{lists}");
     let law = run("--kind majilis-list --date 2004-09-19");
-    assert!(law.contains("Law on Elections as of 14 April 2004"), "{law}");
+    assert!(law.contains_like("@act-elections() as of 14 April 2004"), "{law}");
 }
 
 #[test]
@@ -200,7 +203,12 @@ fn ballot_numbers_can_restart_per_file() {
     fs::write(scratch.path().join("1.csv"), "ballot,choice\n1,Ann\n2,Ann\n3,Ben\n").unwrap();
     fs::write(scratch.path().join("2.csv"), "ballot,choice\n1,Ben\n2,Ben\n3,Ben\n").unwrap();
     let counted = spawn([Path::new("tally"), scratch.path()]);
-    assert!(counted.stdout.contains("Ben is 2 votes ahead of Ann."), "{}{}", counted.stdout, counted.stderr);
+    assert!(
+        counted.stdout.contains_like("@close-ahead(first=Ben, votes=2, second=Ann)."),
+        "{}{}",
+        counted.stdout,
+        counted.stderr
+    );
 }
 
 #[test]
@@ -214,7 +222,11 @@ fn single_file_folder_is_counted_as_file() {
     .unwrap();
     fs::write(scratch.path().join("~$village.xlsx"), "Ann").unwrap();
     let counted = spawn([Path::new("tally"), scratch.path()]);
-    assert!(counted.stdout.contains("Village Voice is 299 votes ahead of Labour."), "{}", counted.stdout);
+    assert!(
+        counted.stdout.contains_like("@close-ahead(first=Village Voice, votes=299, second=Labour)."),
+        "{}",
+        counted.stdout
+    );
     assert_eq!(counted.stdout, spawn([Path::new("tally"), &file]).stdout);
 }
 
@@ -228,12 +240,12 @@ fn totals_are_localised() {
     };
     let russian = run(&[]);
     assert!(
-        russian.stdout.ends_with("Иванов И.И. впереди на 14 голосов, ближайший соперник – Петрова А.А. Проценты – от 1\u{202f}996 действительных голосов.\n3 участка\n"),
+        russian.stdout.ends_like("@ru:close-ahead(first=Иванов И.И., votes=14, second=Петрова А.А.) @ru:base-of-votes(base=1\u{202f}996)\n3 участка\n"),
         "{}",
         russian.stdout
     );
-    assert!(russian.stderr.contains("учтено 3 строки"), "{}", russian.stderr);
-    assert!(run(&["--lang", "kk"]).stdout.contains("14 дауысқа алда"));
+    assert!(russian.stderr.contains_like("@ru:tally-read(rows=3)"), "{}", russian.stderr);
+    assert!(run(&["--lang", "kk"]).stdout.contains_like("@kk:close-ahead(votes=14)"));
     assert_eq!(run(&["--format", "csv"]).stdout, run(&["--format", "csv", "--lang", "en"]).stdout);
 }
 
@@ -245,7 +257,7 @@ fn stacked_ward_tables_are_a_question() {
         Ward 2 (1 seat),,\nCandidate,Party,Votes\nDan Booth,Red,702\nEve Stone,Blue,410\n";
     fs::write(&file, wards).unwrap();
     let run = spawn(["tally", file.to_str().unwrap(), "--missing=zero"]);
-    assert!(run.code == Some(2) && run.stderr.contains("wards.csv:6: A second table begins here"), "{}", run.output());
+    assert!(run.code == Some(2) && run.stderr.contains_like("wards.csv:6: @second-table-found()"), "{}", run.output());
 }
 
 #[test]
@@ -257,11 +269,11 @@ fn registered_voters_and_blank_ballots_are_labelled() {
         spawn(["tally", file.to_str().unwrap(), "--lang", "en"].iter().chain(more)).stdout
     };
     let blank = run("Candidatura,Votos\nPartido Uno,1204\nPartido Dos,980\nVotos en blanco,42\n", &[]);
-    assert!(blank.contains("(of them without a mark)"), "{blank}");
+    assert!(blank.contains_like("(@account-blank())"), "{blank}");
     let rows = "101,900,300,290,12\n102,750,205,240,5\n201,1020,240,330,11\n";
     let rule = ["--rule", "plurality", "--seats", "1", "--date", "2026-12-20"];
     let elected = run(&format!("Учаске,Сайлаушылар,Ахметов А.,Берікқызы Д.,Жарамсыз\n{rows}"), &rule);
-    assert!(elected.contains("Берікқызы Д. is elected."), "{elected}");
+    assert!(elected.contains_like("@headline-elected(option=Берікқызы Д.)"), "{elected}");
 }
 
 #[test]
@@ -271,7 +283,7 @@ fn stations_reported_column_is_a_question() {
     let table = "Candidate,Party,Votes\nJane Doe,DEM,4700\nJohn Roe,REP,4449\n";
     fs::write(&file, format!("Mayor of Millbrook,,\nPrecincts Reporting: 9 of 12,,\n{table}")).unwrap();
     let run = spawn(["tally", file.to_str().unwrap(), "--rule=plurality", "--seats=1", "--date=2024-11-05"]);
-    assert!(run.code == Some(2) && run.stderr.contains("mayor.csv:2: A note says"), "{}", run.output());
+    assert!(run.code == Some(2) && run.stderr.contains_like("mayor.csv:2: @ask-note()"), "{}", run.output());
 }
 
 #[test]
@@ -283,9 +295,13 @@ fn certify_names_winner_and_writes_report() {
     let run = |page: &Path| spawn([&[Path::new("tally"), &file], &rule[..], &[page]].concat());
     let output = run(&page);
     assert_eq!(output.code, Some(0), "{}", output.stderr);
-    assert!(fs::read_to_string(&page).unwrap().contains("Ellen Park is 14 votes ahead of Thomas Wright; 7 ballots"));
-    assert!(output.stdout.contains("Ellen Park is elected."), "{}", output.stdout);
-    assert!(fs::read_to_string(&page).unwrap().contains("<title>Ellen Park is elected."));
+    assert!(
+        fs::read_to_string(&page)
+            .unwrap()
+            .contains_like("@close-ahead(first=Ellen Park, votes=14, second=Thomas Wright); @close-would(ballots=7)")
+    );
+    assert!(output.stdout.contains_like("@headline-elected(option=Ellen Park)"), "{}", output.stdout);
+    assert!(fs::read_to_string(&page).unwrap().contains_like("<title>@headline-elected(option=Ellen Park)"));
     let object = spawn([&[Path::new("tally"), &file, Path::new("--json")], &rule[..], &[&page]].concat());
     let object: serde_json::Value = serde_json::from_str(&object.stdout).unwrap();
     let outcome = &object["results"][0]["determinations"][0]["outcome"];
@@ -304,8 +320,8 @@ fn what_if_result_is_never_final() {
     assert!(!run.stdout.contains("saylau protocol"), "{}", run.stdout);
     let run = spawn([Path::new("diff"), &out, &what_if]);
     let standings: Vec<&str> = run.stdout.lines().filter(|line| line.contains("; version")).collect();
-    let what_if = "    Decided by the law of 1998, not by the law of the day of voting; version “1998” of the law";
-    assert_eq!(standings, ["    Final count, not signed; version “2004” of the law", what_if], "{}", run.stdout);
+    let what_if = "    @state-other-edition(name=1998); @comparison-edition(name=1998)";
+    assert_like(standings.join("\n"), format!("    @state-counted(); @comparison-edition(name=2004)\n{what_if}"));
 }
 
 #[test]
@@ -313,7 +329,7 @@ fn result_does_not_replace_working_directory() {
     let scratch = tempfile::tempdir().unwrap();
     let run = spawn_in(&scratch, [Path::new("certify"), &majilis_2004(), Path::new("--out"), Path::new(".")]);
     assert_eq!(run.code, Some(2));
-    assert!(run.stderr.starts_with("error: . is not a valid name for a new folder"), "{}", run.stderr);
+    assert!(run.stderr.starts_like("error: @invalid-result-folder(path=.)"), "{}", run.stderr);
     assert_eq!(files(scratch.path()), [] as [std::path::PathBuf; 0]);
 }
 
@@ -343,7 +359,7 @@ fn example_is_written_once_and_its_commands_work() {
         assert_eq!(run.code, Some(0), "{next}: {}", run.stderr);
         let again = typed(example);
         assert_eq!(again.code, Some(2), "{}", again.stdout);
-        assert!(again.stderr.contains("already exists and will not be overwritten"), "{}", again.stderr);
+        assert!(again.stderr.contains_like("@output-exists()"), "{}", again.stderr);
     }
 }
 
@@ -362,22 +378,25 @@ fn wrong_argument_suggests_correct_one() {
     certified(scratch.path());
     let check = |line: &str, expected: &str| {
         let run = spawn_in(&scratch, line.split(' '));
-        assert!(run.code == Some(2) && run.stderr.contains(expected), "{line}: {}", run.stderr);
+        assert!(run.code == Some(2) && run.stderr.contains_like(expected), "{line}: {}", run.stderr);
     };
     check("council.csv", "`saylau tally council.csv`");
-    check("tally councli.csv", "did you mean `council.csv`?");
-    check("tally council.csv --contest Mayor", "the files contain a single unnamed contest; remove --contest");
-    check("certify nowhere --out there", "there is no such folder");
+    check("tally councli.csv", "@hint-did-you-mean(meant=council.csv)");
+    check("tally council.csv --contest Mayor", "@contest-option-unneeded()");
+    check("certify nowhere --out there", "@folder-not-found()");
     fs::write(scratch.path().join("~$council.csv"), "Ann").unwrap();
-    check("tally ~$council.csv", "specify the workbook: council.csv");
-    check("verify council.csv", "council.csv is neither a result nor a proof; specify the folder");
-    check("verify out/report.html", "`saylau verify out` checks the whole");
+    check("tally ~$council.csv", "@hint-specify-workbook(workbook=council.csv)");
+    check("verify council.csv", "@neither-result-nor-proof(path=council.csv)");
+    check("verify out/report.html", "@single-result-file(folder=out)");
     fs::create_dir(scratch.path().join("town")).unwrap();
     fs::write(scratch.path().join("town/election.toml"), "").unwrap();
-    check("verify town", "run `saylau certify town --out town-result` to write one");
-    check("tally council.csv --rule plurality --seats 1 --date 9/6/2024", "expected a date as year-month-day");
-    check("init council.csv --out council.csv", "council.csv is a file, but --out requires a folder");
-    check("init council.csv --out village --rule plurality --seats three", "expected a whole number, such as 3");
+    check("verify town", "@election-not-result(command=saylau certify town --out town-result)");
+    check("tally council.csv --rule plurality --seats 1 --date 9/6/2024", "expected @noun-date() as year-month-day");
+    check("init council.csv --out council.csv", "@out-requires-folder(path=council.csv)");
+    check(
+        "init council.csv --out village --rule plurality --seats three",
+        "@finding-votes-not-a-number.expected(), such as 3",
+    );
 }
 
 #[test]
@@ -387,7 +406,8 @@ fn ballot_finding_has_location_and_no_empty_figures() {
     let run = spawn([Path::new("certify"), &election, Path::new("--out"), &scratch.path().join("out")]);
     assert_eq!(run.code, Some(3));
     assert!(
-        run.stderr.contains("a-rehearsal-with-planted-faults/ballots.csv:953:30: aX is not on the ballot paper"),
+        run.stderr
+            .contains_like("a-rehearsal-with-planted-faults/ballots.csv:953:30: @finding-choice-unknown(choice=aX)"),
         "{}",
         run.stderr
     );
@@ -403,7 +423,7 @@ fn uncounted_column_suggests_option() {
     let out = scratch.path().join("out");
     let run = spawn([Path::new("certify"), &folder, Path::new("--out"), &out]);
     assert_eq!(run.code, Some(3), "{}", run.stdout);
-    assert!(run.stderr.contains("Nothing under Centre, Left is counted."), "{}", run.stderr);
+    assert!(run.stderr.contains_like("@finding-columns-may-be-votes(columns=Centre, Left)"), "{}", run.stderr);
     let advice = run.stderr.split_once("--column ").unwrap().1.split(';').next().unwrap();
     let town = folder.join("town.csv");
     let counted = spawn(["tally", town.to_str().unwrap(), "--column", advice]);
@@ -421,7 +441,7 @@ fn oversized_proof_is_not_truncated() {
     fs::write(&proof, vec![b' '; (16 << 20) + 1]).unwrap();
     let run = spawn([Path::new("verify"), &proof, Path::new("--root"), Path::new("00")]);
     assert_eq!(run.code, Some(2), "{}", run.stdout);
-    assert!(run.stderr.contains("is larger than 16777216 bytes"), "{}", run.stderr);
+    assert!(run.stderr.contains_like("@proof-file-too-large(max_file_bytes=16777216)"), "{}", run.stderr);
 }
 
 #[test]
@@ -484,8 +504,16 @@ fn bar_is_alias_of_threshold() {
         let rule = ["--date=2024-06-09", "--rule=party-list", "--seats=10", "--method=d-hondt", option];
         spawn(["tally", file.to_str().unwrap()].into_iter().chain(rule)).stdout
     };
-    assert!(seats("--threshold=10").contains("Reds wins 6 of the 10 seats"), "{}", seats("--threshold=10"));
-    assert!(seats("--threshold=11").contains("Reds wins 7 of the 10 seats"), "{}", seats("--threshold=11"));
+    assert!(
+        seats("--threshold=10").contains_like("@headline-seats(option=Reds, seats=6, all=10)"),
+        "{}",
+        seats("--threshold=10")
+    );
+    assert!(
+        seats("--threshold=11").contains_like("@headline-seats(option=Reds, seats=7, all=10)"),
+        "{}",
+        seats("--threshold=11")
+    );
 }
 
 #[test]
@@ -663,16 +691,16 @@ fn pdf_protocol_is_written_or_install_hint_is_shown() {
         assert!(fs::read(&pdf).unwrap().starts_with(b"%PDF-1.7"));
     } else {
         assert_eq!(run.code, Some(2));
-        assert!(run.stderr.contains("omit --pdf to write a page that any browser can print"), "{}", run.stderr);
+        assert!(run.stderr.contains_like("@pdf-not-supported()"), "{}", run.stderr);
         assert!(!pdf.exists());
     }
     let inside = protocol(&out.join("protocol.pdf"));
     assert_eq!(inside.code, Some(2));
-    assert!(inside.stderr.contains("cannot write into a result folder"), "{}", inside.stderr);
+    assert!(inside.stderr.contains_like("@protocol-inside-result()"), "{}", inside.stderr);
     let nowhere = protocol(&scratch.path().join("no-folder/protocol.pdf"));
     assert_eq!(nowhere.code, Some(2));
-    assert!(nowhere.stderr.contains("does not exist; create it"), "{}", nowhere.stderr);
-    assert!(protocol(scratch.path()).stderr.contains("is a folder; specify a file"));
+    assert!(nowhere.stderr.contains_like("@folder-does-not-exist()"), "{}", nowhere.stderr);
+    assert!(protocol(scratch.path()).stderr.contains_like("@path-is-folder()"));
     assert_eq!(files(&out), before);
 }
 
@@ -692,7 +720,11 @@ fn export_lists_files_and_rejects_altered_result() {
     fs::write(result.join("results.csv"), results.replace("2883706", "2883707")).unwrap();
     let run = export();
     assert_eq!(run.code, Some(2));
-    assert!(run.stderr.contains("does not verify") && run.stderr.contains("nothing was written"), "{}", run.stderr);
+    assert!(
+        run.stderr.contains_like("@reason-not-verified()") && run.stderr.contains_like("@cannot-export()"),
+        "{}",
+        run.stderr
+    );
     assert!(!out.exists());
 }
 

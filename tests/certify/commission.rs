@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use saylau_testing::Like;
+
 use super::Workdir;
 use crate::program::{command, fixtures};
 
@@ -35,13 +37,13 @@ fn table_allows_title_any_column_order_and_translated_roles() {
         for line in [
             "(certified: signed by 2 of 3)",
             "Абаева А., chairperson: signed",
-            "Баев Б., deputy chairperson: signed",
-            "Даев Д., member: signs by hand",
+            "Баев Б., @role-deputy(): signed",
+            "Даев Д., member: @commission-no-key()",
         ] {
-            assert!(signed.contains(line), "{line}\n{signed}");
+            assert!(signed.contains_like(line), "{line}\n{signed}");
         }
         dir.stdout("verify out --commission members.csv --require-signatures");
-        let is_named = dir.read("out-election/election.toml").contains("name = \"Избирательная комиссия\"");
+        let is_named = dir.read("out-election/election.toml").contains_like("name = \"@ru:title-commission()\"");
         assert_eq!(is_named, table.starts_with("Избирательная"));
         fs::remove_dir_all(dir.path().join("out")).unwrap();
     }
@@ -76,17 +78,17 @@ fn init_accepts_commission_with_or_without_files() {
 fn table_error_reports_line_and_writes_nothing() {
     let dir = setup();
     for (rows, expected) in [
-        ("A,chair,aigul.pub\nB,janitor,bolat.pub\n", ["members.csv:3", "“janitor” is not a role"]),
-        ("A,chair,aigul.pub\n\nB,chair,bolat.pub\n", ["members.csv:4", "one chairperson"]),
-        ("A,chair,aigul.pub\nB,member,aigul.pub\n", ["members.csv:3", "also the key of A"]),
-        ("A,chair,aigul\nB,member,bolat.pub\n", ["members.csv:2", "a private key"]),
-        ("A,chair,aigul.pub\nB,member,lost.pub\n", ["members.csv:3", "cannot read the key lost.pub"]),
-        ("A,chair,aigul.pub\nB,member,\nD,member,\n", ["members.csv", "2 members must sign, but only 1 of 3"]),
-        ("A,,\nB,,\n", ["members.csv", "no column has the roles"]),
+        ("A,chair,aigul.pub\nB,janitor,bolat.pub\n", ["members.csv:3", "@member-role-unknown(written=janitor)"]),
+        ("A,chair,aigul.pub\n\nB,chair,bolat.pub\n", ["members.csv:4", "@second-chairperson()"]),
+        ("A,chair,aigul.pub\nB,member,aigul.pub\n", ["members.csv:3", "@key-shared-with(member=A)"]),
+        ("A,chair,aigul\nB,member,bolat.pub\n", ["members.csv:2", "@private-key-given()"]),
+        ("A,chair,aigul.pub\nB,member,lost.pub\n", ["members.csv:3", "@cannot-read-key(file=lost.pub)"]),
+        ("A,chair,aigul.pub\nB,member,\nD,member,\n", ["members.csv", "@too-few-keys(must_sign=2, keys=1, all=3)"]),
+        ("A,,\nB,,\n", ["members.csv", "@role-column-missing()"]),
     ] {
         dir.save("members.csv", format!("name,role,key\n{rows}"));
         let refused = dir.certify_error(PRESIDENT, 2);
-        assert!(expected.iter().all(|part| refused.contains(part)), "{expected:?}\n{refused}");
+        assert!(expected.iter().all(|part| refused.contains_like(part)), "{expected:?}\n{refused}");
         assert!(!dir.path().join("out-election").exists());
     }
 }
@@ -99,15 +101,12 @@ fn too_few_signatures_are_reported() {
     let run = dir.run("verify out --commission members.csv --require-signatures", &[]);
     assert_eq!(run.code, Some(1));
     assert!(
-        run.stdout.contains("✗ failed: too few members of the commission have signed\n    signatures: expected 2"),
+        run.stdout
+            .contains_like("✗ failed: @failed-too-few()\n    @check-difference(place=signatures, expected=2[..])"),
         "{}",
         run.stdout
     );
-    assert!(
-        run.stdout.lines().next().unwrap().ends_with("too few members have signed: the result is NOT certified."),
-        "{}",
-        run.stdout
-    );
+    assert!(run.stdout.lines().next().unwrap().ends_like("@verdict-too-few()"), "{}", run.stdout);
     assert!(!run.stdout.contains("valid signature"), "{}", run.stdout);
 }
 
@@ -122,17 +121,10 @@ fn file_manager_artefacts_are_reported_and_ignored() {
     dir.stdout(&format!("{certify} --key aigul"));
     dir.save("out/.DS_Store", [0]).save("out/signatures/._member-1.sig", [0]);
     let verified = dir.stdout("verify out --inputs out-election");
-    assert!(
-        verified.ends_with("Ignored files created by a file manager: .DS_Store, signatures/._member-1.sig\n"),
-        "{verified}"
-    );
+    assert!(verified.ends_like("@ignored-system-files(ignored=.DS_Store, signatures/._member-1.sig)\n"), "{verified}");
     dir.stdout("sign out --key bolat");
     dir.save("out/._folder/index.html", "Somebody else won.");
-    assert!(
-        dir.run("verify out", &[])
-            .stdout
-            .contains("✗ failed: a file is missing from the folder, or does not belong there")
-    );
+    assert!(dir.run("verify out", &[]).stdout.contains_like("✗ failed: @failed-files()"));
 }
 
 #[test]

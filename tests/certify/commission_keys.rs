@@ -4,6 +4,7 @@ use saylau_ingest::{Loaded, load};
 use saylau_record::public_key::PublicKey;
 use saylau_sources::error::Error;
 use saylau_tally::commission::Role;
+use saylau_testing::{Like, assert_like};
 
 const ELECTION: &str = r#"id = "test"
 date = 2004-09-19
@@ -88,7 +89,7 @@ fn must_sign_is_configurable_and_validated() {
     };
     assert_eq!(with_must_sign(2).unwrap().commission.unwrap().must_sign, 2);
     let error = with_must_sign(3).unwrap_err();
-    assert_eq!(error.message(), "3 members must sign, but only 2 of 3 have a key");
+    assert_like(error.message(), "@too-few-keys(must_sign=3, keys=2, all=3)");
     // A decision requires a majority of all members (Law on Elections, Art. 20).
     for number in [0, 1, 4] {
         let error = with_must_sign(number).unwrap_err();
@@ -102,37 +103,33 @@ fn rejects_invalid_commission_with_location() {
     let lines = ELECTION.lines().count();
     // Each case is an invalid commission, the error's line within it, and the expected message.
     let cases = [
-        (commission(&[]), 1, "the commission has no members"),
-        (commission(&[member("a", "member", "ssh-ed25519 AAAA")]), 7, "not an OpenSSH public key"),
-        (commission(&[member("a", "member", "AAAA")]), 7, "not an OpenSSH public key"),
-        (commission(&[member("a", "member", RSA)]), 7, "keys of type `ssh-rsa` cannot sign"),
-        (commission(&[member("a", "member", "-----BEGIN OPENSSH PRIVATE KEY-----")]), 7, "this is a private key"),
-        (commission(&[member("a", "member", ED), member("b", "member", ED)]), 12, "this is also the key of `a`"),
+        (commission(&[]), 1, "@commission-empty()"),
+        (commission(&[member("a", "member", "ssh-ed25519 AAAA")]), 7, "@not-public-key()"),
+        (commission(&[member("a", "member", "AAAA")]), 7, "@not-public-key()"),
+        (commission(&[member("a", "member", RSA)]), 7, "@key-type-unsupported(kind=ssh-rsa)"),
+        (commission(&[member("a", "member", "-----BEGIN OPENSSH PRIVATE KEY-----")]), 7, "@private-key-exposed()"),
+        (commission(&[member("a", "member", ED), member("b", "member", ED)]), 12, "@key-duplicate-owner(member=a)"),
         (
             commission(&[member("a", "member", ED), member("b", "member", &to_hardware_key(ED))]),
             12,
-            "this is also the key of `a`",
+            "@key-duplicate-owner(member=a)",
         ),
-        (commission(&[member("a", "member", WEAK)]), 7, "this key is weak"),
-        (commission(&[member("a", "member", ED), member("a", "member", P256)]), 9, "the member `a` is listed twice"),
+        (commission(&[member("a", "member", WEAK)]), 7, "@weak-key()"),
+        (commission(&[member("a", "member", ED), member("a", "member", P256)]), 9, "@member-listed-twice(member=a)"),
         (
             commission(&[member("a", "member", ED), member("b", "member", ""), member("c", "member", "")]),
             1,
-            "only 1 of 3",
+            "@too-few-keys(keys=1, all=3)",
         ),
-        (
-            commission(&[member("a", "chairperson", ED), member("b", "chairperson", P256)]),
-            9,
-            "a commission can have only one chairperson",
-        ),
-        (commission(&[member("A B", "member", ED)]), 4, "`A B` is not a valid member identifier"),
-        (commission(&[member(&long, "member", ED)]), 4, "is not a valid member identifier"),
-        (commission(&[member("../a", "member", ED)]), 4, "is not a valid member identifier"),
-        (commission(&[member("a", "boss", ED)]), 6, "`boss` is not a known value"),
+        (commission(&[member("a", "chairperson", ED), member("b", "chairperson", P256)]), 9, "@second-chairperson()"),
+        (commission(&[member("A B", "member", ED)]), 4, "@member-id-invalid(id=A B)"),
+        (commission(&[member(&long, "member", ED)]), 4, "@member-id-invalid()"),
+        (commission(&[member("../a", "member", ED)]), 4, "@member-id-invalid()"),
+        (commission(&[member("a", "boss", ED)]), 6, "@value-unknown(given=boss)"),
     ];
     for (text, line, message) in cases {
         let error = read(&text).unwrap_err();
-        assert!(error.message().contains(message), "{text}\n{error:?}");
+        assert!(error.message().contains_like(message), "{text}\n{error:?}");
         assert_eq!(error.line(), Some(lines + line), "{text}\n{error:?}");
     }
 }

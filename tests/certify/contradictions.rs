@@ -1,5 +1,7 @@
 //! Options that contradict each other are an error, and options that repeat each other are not.
 
+use saylau_testing::Like;
+
 use super::Workdir;
 
 const LISTS: &str = "lists.csv --rule party-list --seats 10 --threshold 5 --date 2024-06-09";
@@ -42,17 +44,23 @@ fn other_commands_reject_contradictions() {
     dir.stdout(&format!("certify {LISTS} --out out"));
     let term = "calendar majilis-election --given majilis-term-began=1999-12-01";
     for (line, error) in [
-        (&*format!("init {LISTS} --date=2024-06-10"), "`--date 2024-06-09` contradicts `--date 2024-06-10`"),
+        (
+            &*format!("init {LISTS} --date=2024-06-10"),
+            "@options-contradict(first=--date 2024-06-09, second=--date 2024-06-10)",
+        ),
         ("inspect lists.csv --column none=3 --column votes=2-3", "contradicts"),
         ("diff out lists.csv --same Marsh=Hill --same Marsh=River", "contradicts"),
         ("--max-bytes 1M verify out --max-bytes 2M", "contradicts"),
         (&format!("{term} --office senate"), "contradicts"),
         (&format!("{term} --check 2005-09-19 --ics -"), "cannot be used with"),
         (&format!("{term} --check 2005-09-19 --list"), "cannot be used with"),
-        ("calendar --given majilis-term-began=1999-12-01 --office maslikhat --check 2005-09-19", "nothing was checked"),
+        (
+            "calendar --given majilis-term-began=1999-12-01 --office maslikhat --check 2005-09-19",
+            "@no-deadline-checked()",
+        ),
     ] {
         let run = dir.run(line, &[]);
-        assert!(run.code == Some(2) && run.stderr.contains(error), "{line}\n{}{}", run.stdout, run.stderr);
+        assert!(run.code == Some(2) && run.stderr.contains_like(error), "{line}\n{}{}", run.stdout, run.stderr);
     }
 }
 

@@ -4,6 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::program::{fixtures, saylau};
+use saylau_testing::Like;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
@@ -36,7 +37,7 @@ fn record_shows_effect_of_each_correction() {
     assert_eq!(changed, [&json!([]), &json!([]), &json!([]), &moved], "the second act moved the seat");
     let page = fs::read_to_string(out.join("report.html")).unwrap();
     assert!(page.contains("recount: two ballots of b lay in the pile of a"));
-    assert!(page.contains("Outcome before the corrections"));
+    assert!(page.contains_like("@column-outcome-before()"));
 }
 
 #[test]
@@ -66,8 +67,8 @@ fn altered_correction_is_rejected() {
         fs::write(&path, serde_json::to_string(&altered).unwrap()).unwrap();
         let run = saylau([Path::new("verify"), &out]);
         assert_eq!(run.code, Some(1), "{place}: {}", run.stdout);
-        let refused = "✗ failed: the corrections do not lead to the figures and outcomes of the result";
-        assert!(run.stdout.contains(refused), "{place}: {}", run.stdout);
+        let refused = "✗ failed: @failed-corrections()";
+        assert!(run.stdout.contains_like(refused), "{place}: {}", run.stdout);
     }
     fs::write(&path, whole).unwrap();
     assert_eq!(saylau([Path::new("verify"), &out]).code, Some(0));
@@ -93,7 +94,7 @@ fn diff_compares_two_results() {
     let before = uncorrected(scratch.path());
     let same = saylau([Path::new("diff"), &before, &before]);
     assert_eq!(same.code, Some(0));
-    assert!(same.stdout.ends_with("No differences.\n"), "{}", same.stdout);
+    assert!(same.stdout.ends_like("@comparison-equal()\n"), "{}", same.stdout);
     let run = saylau([Path::new("diff"), &before, &after]);
     assert_eq!(run.code, Some(1));
     for line in [
@@ -126,7 +127,7 @@ fn diff_rejects_other_elections_and_non_results() {
     assert_eq!(saylau([Path::new("certify"), &election, Path::new("--out"), &other]).code, Some(0));
     let run = saylau([Path::new("diff"), &out, &other]);
     assert_eq!(run.code, Some(2));
-    assert!(run.stderr.contains("results of different elections"), "{}", run.stderr);
+    assert!(run.stderr.contains_like("@different-elections()"), "{}", run.stderr);
     for (file, content) in
         [("findings.csv", "code,severity\n\"a"), ("results.csv", "contest,level\nx,station\n"), ("record.json", "{")]
     {
@@ -159,9 +160,17 @@ fn diff_reports_added_and_removed_findings() {
     let (first, second) = (result("first", ",321,"), result("second", ",320,"));
     let run = saylau([Path::new("diff"), &first, &second]);
     assert_eq!(run.code, Some(1));
-    assert!(run.stdout.contains("1 remark is gone\n  boxes-not-accounted [1]"), "{}", run.stdout);
+    assert!(
+        run.stdout.contains_like("@comparison-gone(findings=1, findings-plural=one)\n  boxes-not-accounted [1]"),
+        "{}",
+        run.stdout
+    );
     let run = saylau([Path::new("diff"), &second, &first]);
-    assert!(run.stdout.contains("1 new remark\n  boxes-not-accounted [1]"), "{}", run.stdout);
+    assert!(
+        run.stdout.contains_like("@comparison-new(findings=1, findings-plural=one)\n  boxes-not-accounted [1]"),
+        "{}",
+        run.stdout
+    );
 }
 
 #[test]

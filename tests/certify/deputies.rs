@@ -2,6 +2,7 @@
 
 use saylau::{Election, Input, Language};
 use saylau_record::record::record_at;
+use saylau_testing::Like;
 
 use super::Workdir;
 
@@ -36,8 +37,7 @@ fn list_order_decides_in_2004_and_short_list_leaves_vacancies() {
     let (output, names) = certified(&dir, IN_2004);
     assert_eq!(names, "Ash Elm Fir Yew Oak Pine Reed");
     assert!(
-        output
-            .contains("Unity, 6 seats. The order of the list decides. The list is too short, so 3 seats stay vacant."),
+        output.contains_like("@finding-list-deputies(list=Unity, seats=6, vacant=3, basis=list-order)"),
         "{output}"
     );
     dir.stdout("protocol out --out protocol.html");
@@ -46,19 +46,24 @@ fn list_order_decides_in_2004_and_short_list_leaves_vacancies() {
         assert!(text.contains("Pine") && !text.contains("Alder"));
     }
     dir.save("out/record.json", dir.read("out/record.json").replace(r#""name":"Reed""#, r#""name":"Rush""#));
-    assert!(record_at(&dir.path().join("out")).unwrap_err().to_string().contains("names that follow from the lists"));
+    assert!(record_at(&dir.path().join("out")).unwrap_err().to_string().contains_like("@expected-list-names()"));
 }
 
 #[test]
 fn seats_are_open_until_party_chooses() {
     let dir = setup();
     let (output, names) = certified(&dir, "votes.csv --lists lists.csv --kind maslikhat --seats 10 --date 2021-01-10");
-    assert!(names.is_empty() && output.contains("Lakes, 1 seat. The names are still open"), "{output}");
+    assert!(
+        names.is_empty()
+            && output.contains_like("@finding-list-deputies(list=Lakes, seats=1, seats-plural=one, basis=not-chosen)"),
+        "{output}"
+    );
     dir.save("lists.csv", chosen(&["Alder", "Oak", "Reed", "Rush"]));
     let (output, names) = certified(&dir, "out-election --lists lists.csv");
     assert_eq!(names, "Oak Alder");
     assert!(
-        output.contains("1 name is still open") && output.contains("more candidates are chosen than there are seats"),
+        output.contains_like("@finding-list-deputies(open=1, open-plural=one, basis=party-choice)")
+            && output.contains_like("@finding-list-deputies(basis=too-many)"),
         "{output}"
     );
     dir.save("lists.csv", "Партия;№;ФИО;Выбран\nLakes;1;Reed;\nLakes;2;Rush;да\n");
@@ -71,7 +76,7 @@ fn no_deputies_are_named_if_rule_is_unknown_for_date() {
         let (output, names) =
             certified(setup().save("lists.csv", chosen(&["Elm"])), &IN_2004.replace("2004-09-19", day));
         assert_eq!(
-            (names.as_str(), output.contains("it is not established")),
+            (names.as_str(), output.contains_like("@finding-list-deputies(basis=not-established)")),
             (expected, expected.is_empty()),
             "{day}"
         );
@@ -82,22 +87,26 @@ fn no_deputies_are_named_if_rule_is_unknown_for_date() {
 fn missing_list_or_provisional_count_names_no_deputies() {
     let dir = setup();
     dir.save("lists.csv", LISTS.split("Lakes").next().unwrap());
-    assert!(certified(&dir, IN_2004).0.contains("Lakes, 1 seat. The names are still open: the list was not given."));
+    assert!(
+        certified(&dir, IN_2004)
+            .0
+            .contains_like("@finding-list-deputies(list=Lakes, seats=1, seats-plural=one, basis=not-given)")
+    );
     assert!(!dir.stdout(&format!("certify {IN_2004} --expect stations=3 --provisional")).contains("Pine"));
 }
 
 #[test]
 fn ambiguous_candidate_table_is_rejected_with_line() {
     for (from, to, line, words) in [
-        ("Labour,2,Oak,\n", "", 7, "expected position 2 of this list"),
-        ("Unity,3", "Unity,2", 4, "expected position 3 of this list"),
-        ("Unity,3", "Unit,3", 4, "“Unit” is not on the ballot paper"),
-        ("Fir", "Ash", 4, "“Ash” is on this list twice"),
-        ("Rush,", "Rush,yes", 10, "the order of the list decides"),
-        ("Rush,", "Rush,maybe", 10, "write yes"),
+        ("Labour,2,Oak,\n", "", 7, "@list-position-expected(due=2)"),
+        ("Unity,3", "Unity,2", 4, "@list-position-expected(due=3)"),
+        ("Unity,3", "Unit,3", 4, "@party-not-on-ballot(party=Unit)"),
+        ("Fir", "Ash", 4, "@candidate-listed-twice(name=Ash)"),
+        ("Rush,", "Rush,yes", 10, "@list-order-decides()"),
+        ("Rush,", "Rush,maybe", 10, "@hint-mark-chosen()"),
     ] {
         let output = setup().save("lists.csv", LISTS.replace(from, to)).certify_error(IN_2004, 2);
-        assert!(output.contains(words) && output.contains(&format!("lists.csv:{line}:")), "{output}");
+        assert!(output.contains_like(words) && output.contains(&format!("lists.csv:{line}:")), "{output}");
     }
-    assert!(setup().certify_error(&format!("{IN_2004} --part North"), 2).contains("gives no seats"));
+    assert!(setup().certify_error(&format!("{IN_2004} --part North"), 2).contains_like("@no-list-seats()"));
 }

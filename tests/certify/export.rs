@@ -1,5 +1,6 @@
 //! Tests dates, ranked contests and weights in the NIST export.
 
+use saylau_testing::Like;
 use serde_json::{Value, json};
 
 use super::{Workdir, numbered};
@@ -47,7 +48,7 @@ fn runoff_without_date_is_exported_only_as_tables() {
     export(&dir);
     dir.save("out-election/election.toml", dir.read("out-election/election.toml").replace("date = 2005-12-18\n", ""));
     dir.stdout("certify out-election --out out");
-    assert!(dir.output("export out --out export").contains("requires the date of the runoff"));
+    assert!(dir.output("export out --out export").contains_like("@export-needs-runoff-date()"));
     assert!(!dir.path().join("export/election-results.json").exists());
     assert!(!dir.read("export/datapackage.json").contains("election-results.json"));
     assert!(dir.read("export/votes.csv").contains(",Elm,52\n"));
@@ -84,8 +85,8 @@ fn weights_are_not_exported_as_ballots() {
     assert_eq!(district_votes(&report), json!([[[null, 10]], [[null, 0.3]]]));
     let text = report.to_string();
     assert!(!text.contains("BallotsCast") && !text.contains("VotersRegistered"), "{text}");
-    assert!(report["Notes"].as_str().unwrap().contains("sums of weights"));
-    assert!(dir.read("export/datapackage.json").contains("a weight of 1 counts as 100."));
+    assert!(report["Notes"].as_str().unwrap().contains_like("@export-weighted()"));
+    assert!(dir.read("export/datapackage.json").contains_like("@export-weighted-tables(one=100)"));
 }
 
 #[test]

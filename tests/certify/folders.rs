@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use saylau_testing::Like;
+
 use super::{Workdir, numbered};
 
 const PRESIDENT: &str = "--kind president --date 2005-12-04";
@@ -38,7 +40,7 @@ fn unedited_draft_folder_is_replaced() {
     dir.save("b.csv", ballots(5, 3)).stdout(&line);
     dir.save("b-election/.DS_Store", [0]).stdout(&line);
     assert!(dir.path().join("b-election/.DS_Store").exists(), "the same draft stays");
-    assert!(dir.save("b.csv", ballots(3, 5)).stdout(&line).contains("Beech is elected"));
+    assert!(dir.save("b.csv", ballots(3, 5)).stdout(&line).contains_like("@headline-elected(option=Beech)"));
     dir.stdout(&format!("{line} --title Board"));
     dir.stdout("verify b-result --inputs b-election");
     dir.stdout("certify b-election");
@@ -64,11 +66,11 @@ fn folder_with_input_or_foreign_proof_is_kept() {
     dir.save("b.csv", ballots(5, 3)).stdout(&format!("certify b.csv {CLUB} --out o"));
     assert!(
         dir.expect_exit(2, &format!("certify o-election/b.csv {CLUB} --title Board --out o"))
-            .contains("is inside o-election")
+            .contains_like("@input-inside-output(dir=o-election)")
     );
     assert!(
         dir.expect_exit(2, &format!("certify b.csv {PRESIDENT} --out o-result"))
-            .contains("is needed to verify the result in o ")
+            .contains_like("@output-needed-by-result(other=o)")
     );
     dir.stdout("verify o --inputs o-election");
 }
@@ -76,10 +78,16 @@ fn folder_with_input_or_foreign_proof_is_kept() {
 #[test]
 fn tie_does_not_touch_folder_of_result() {
     let (dir, line) = (Workdir::new(), format!("certify b.csv {CLUB}"));
-    assert!(dir.save("b.csv", ballots(4, 4)).expect_exit(3, &line).contains("are in b-election."));
+    assert!(
+        dir.save("b.csv", ballots(4, 4)).expect_exit(3, &line).contains_like("@election-saved-in(folder=b-election)")
+    );
     dir.save("b.csv", ballots(5, 3)).stdout(&line);
     for each in [5, 6] {
-        assert!(dir.save("b.csv", ballots(each, each)).expect_exit(3, &line).contains("are in b-undecided."));
+        assert!(
+            dir.save("b.csv", ballots(each, each))
+                .expect_exit(3, &line)
+                .contains_like("@election-saved-in(folder=b-undecided)")
+        );
         assert_eq!(dir.read("b-undecided/b.csv"), ballots(each, each));
     }
     dir.stdout("verify b-result --inputs b-election");
@@ -96,7 +104,11 @@ fn failure_leaves_no_folder_and_mentions_none() {
         let output = dir.expect_exit(2, &format!("certify b.csv {PRESIDENT} {more}"));
         assert_eq!(dir.names(), "b.csv public", "{more}");
         assert!(!output.contains("-election") && !output.contains("election.toml:"), "{output}");
-        assert_eq!(output.contains("election.toml"), output.contains("saylau init"), "{output}");
+        assert_eq!(
+            output.contains_like("@result-without-commission()"),
+            output.contains_like("@hint-run-init()"),
+            "{output}"
+        );
     }
     dir.expect_exit(2, "init --ballot Ash --ballot Beech --date 2026-12-20 --out public");
     assert_eq!(fs::read_dir(dir.path().join("public")).unwrap().count(), 3);
@@ -116,10 +128,13 @@ fn default_output_does_not_replace_other_election() {
         "v.09.06.csv --kind president --date 2011-04-03".to_owned(),
         "v.09.06.csv --rule plurality --seats 1 --date 2005-12-04".to_owned(),
     ] {
-        assert!(dir.expect_exit(2, &format!("certify {other}")).contains("another election"), "{other}");
+        assert!(
+            dir.expect_exit(2, &format!("certify {other}")).contains_like("@folder-of-other-election()"),
+            "{other}"
+        );
     }
     dir.stdout(&format!("init v.09.06.csv {CLUB}"));
-    assert!(dir.expect_exit(2, "certify v.09.06").contains("--out"));
+    assert!(dir.expect_exit(2, "certify v.09.06").contains_like("@folder-of-other-election()"));
     assert_eq!(dir.read("v.09.06-result/record.json"), record);
 }
 

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use saylau_testing::Like;
+
 use super::{Workdir, numbered, outcome};
 
 const PRESIDENT: &str = "--kind president --date 2005-12-04";
@@ -16,7 +18,7 @@ fn with_first_result(early: &str, options: &str) -> Workdir {
 }
 
 fn assert_contains(text: &str, part: &str) {
-    assert!(text.contains(part), "{part}\nis not in\n{text}");
+    assert!(text.contains_like(part), "{part}\nis not in\n{text}");
 }
 
 #[test]
@@ -37,9 +39,12 @@ fn duplicate_station_fails_without_changes() {
     let dir = with_first_result(EARLY, PRESIDENT);
     let toml = dir.read("first-election/election.toml");
     dir.save("late.csv", "station,Ash,Elm\n02,250,241\n3,100,400\n");
-    assert_contains(&dir.certify_error("first-election late.csv", 2), "1 station is already counted: “2”");
+    assert_contains(
+        &dir.certify_error("first-election late.csv", 2),
+        "@stations-already-counted(count=1, names=“2”, count-plural=one)",
+    );
     dir.save("ballots.csv", numbered("ballot,station,choice", &[("1,Ash", 2), ("1,Elm", 3)]));
-    assert_contains(&dir.certify_error("first-election ballots.csv", 2), "already counted: “1”");
+    assert_contains(&dir.certify_error("first-election ballots.csv", 2), "@stations-already-counted(names=“1”)");
     assert_eq!(dir.read("first-election/election.toml"), toml);
 }
 
@@ -65,7 +70,7 @@ fn replace_records_corrections_and_adds_stations() {
 #[test]
 fn replace_needs_files_and_an_author() {
     let dir = with_first_result(EARLY, PRESIDENT);
-    assert_contains(&dir.certify_error(&format!("first-election {REPLACE}"), 2), "the files with the new protocols");
+    assert_contains(&dir.certify_error(&format!("first-election {REPLACE}"), 2), "@new-protocols-missing()");
     assert_contains(&dir.certify_error("first-election early.csv --replace --reason Recount", 2), "--decided-by");
 }
 
@@ -81,7 +86,10 @@ fn differing_names_are_questions() {
 
     let closed = with_first_result(EARLY, &format!("{PRESIDENT} --candidates Ash,Elm"));
     closed.save("more.csv", "station,candidate,votes\n3,Ash,1\n3,Elm,4\n3,Oak,7\n");
-    assert_contains(&closed.certify_error("first-election more.csv --missing zero", 2), "What is “Oak”?");
+    assert_contains(
+        &closed.certify_error("first-election more.csv --missing zero", 2),
+        "@ask-not-on-ballot(written=Oak)",
+    );
 }
 
 #[test]
@@ -92,18 +100,18 @@ fn station_number_in_other_region_is_a_question() {
     dir.stdout("certify first-election south.csv --confirm parts-overlap=south.csv --out second");
     assert_contains(&dir.read("second/results.csv"), "South/1");
     dir.save("twice.csv", "region,station,Ash,Elm\nSouth,1,100,401\n");
-    assert_contains(&dir.certify_error("first-election twice.csv", 2), "already counted");
+    assert_contains(&dir.certify_error("first-election twice.csv", 2), "@stations-already-counted()");
     dir.save("north.csv", "region,station,Ash,Elm\nNorth,1,300,201\n");
-    assert_contains(&dir.certify_error("first-election north.csv", 2), "may already be counted");
+    assert_contains(&dir.certify_error("first-election north.csv", 2), "@ask-already-counted()");
 }
 
 #[test]
 fn totals_without_stations_may_be_duplicates() {
     let dir = with_first_result("candidate,votes\nAsh,550\nElm,440\n", PRESIDENT);
     dir.save("newer.csv", "candidate,votes\nAsh,650\nElm,840\n");
-    assert_contains(&dir.certify_error("first-election newer.csv", 2), "may already be counted");
+    assert_contains(&dir.certify_error("first-election newer.csv", 2), "@ask-already-counted()");
     dir.save("stations.csv", EARLY);
-    assert_contains(&dir.certify_error("first-election stations.csv", 2), "may already be counted");
+    assert_contains(&dir.certify_error("first-election stations.csv", 2), "@ask-already-counted()");
 }
 
 #[test]
@@ -132,7 +140,7 @@ fn stated_electorate_may_omit_late_stations() {
         "--kind referendum --date 2005-12-04 --voters 1500",
     );
     dir.save("late.csv", "station,yes,no\n3,30,10\n");
-    assert_contains(&dir.certify_error("first-election late.csv", 2), "states 1500 voters");
+    assert_contains(&dir.certify_error("first-election late.csv", 2), "@ask-voters-include-new(voters=1500)");
     let expected = outcome(&[("yes", 580), ("no", 450)], "not-valid", &[]);
     assert_eq!(dir.certify("first-election late.csv --voters 2500", &[]), [expected].into());
 }
@@ -142,7 +150,7 @@ fn votes_without_constituency_are_not_assigned_to_first() {
     let early = "constituency,station,candidate,votes\n1,11,Ash,30\n1,11,Elm,20\n2,21,Oak,30\n2,21,Fir,20\n";
     let dir = with_first_result(early, "--kind majilis-constituency --date 2004-09-19");
     dir.save("late.csv", "station,Oak,Fir\n22,5,40\n");
-    assert_contains(&dir.certify_error("first-election late.csv", 2), "Which constituency");
+    assert_contains(&dir.certify_error("first-election late.csv", 2), "@ask-which-constituency()");
 }
 
 #[test]
@@ -151,7 +159,7 @@ fn runoff_accepts_late_files_and_links_first_round() {
     dir.save("north.csv", "station,Ash,Elm\n1,350,300\n2,360,290\n").save("south.csv", "station,Elm,Ash\n3,370,110\n");
     let output =
         dir.stdout("certify first-election --second-round north.csv --second-date 2005-12-18 --provisional --out p");
-    assert_contains(&output, "Second round: Station 3 has not reported.");
+    assert_contains(&output, "@title-second-round(): @outstanding-stations(places=3, places-plural=one)");
     assert_contains(&output, "saylau certify first-election --second-round FILE --out p");
     assert_contains(
         &dir.certify_error("first-election --second-round south.csv --second-date 2005-12-19", 2),
@@ -159,7 +167,7 @@ fn runoff_accepts_late_files_and_links_first_round() {
     );
     let outcomes = dir.certify("first-election --second-round south.csv", &[]);
     assert!(outcomes.contains(&outcome(&[("Ash", 820), ("Elm", 960)], "elected", &["Elm"])), "{outcomes:?}");
-    assert!(!dir.stdout("verify out --inputs first-election --former first").contains("It replaces"));
+    assert!(!dir.stdout("verify out --inputs first-election --former first").contains_like("@standing-replaces()"));
     assert_eq!(dir.run("verify out --former p", &[]).code, Some(1));
 }
 
@@ -170,9 +178,9 @@ fn provisional_result_lists_regions_and_suggests_no_runoff() {
     dir.save("register.csv", format!("region,station,voters\n{}", stations.collect::<String>()));
     dir.save("early.csv", "station,Ash,Elm,Oak\n3,300,200,150\n6,310,190,160\n");
     let line = format!("early.csv {PRESIDENT} --voters register.csv");
-    let sentence = "Almaty and Astana have not reported. Stations are missing in North (11).";
+    let sentence = "@outstanding-places(places=Almaty and Astana) @outstanding-partly(places=North (11))";
     let refusal = dir.certify_error(&line, 3);
-    assert!(refusal.starts_with(sentence), "{refusal}");
+    assert!(refusal.starts_like(sentence), "{refusal}");
     assert_eq!(refusal.matches("error[station-missing]").count(), 3, "{refusal}");
     let output = dir.stdout(&format!("certify {line} --provisional --out p"));
     assert_contains(&output, sentence);

@@ -3,9 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau::{Date, Election, ElectionResult, Input, Kind, Rule};
+use saylau_testing::stride;
 use serde_json::Value;
-
-use crate::program::stride;
 
 /// A linear congruential generator, so that every run tests the same elections.
 struct Random(u64);

@@ -10,6 +10,7 @@ use std::fs;
 use std::path::Path;
 
 use crate::program::{Run, fixtures, saylau};
+use saylau_testing::Like;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -212,13 +213,13 @@ fn invalid_succession_query_fails_with_hint() {
         ("--on 2004-03-20", "--cause"),
         ("--cause abdication --on 2004-03-20", "resignation"),
         ("--cause death --on 2004-02-30", "2004-02-30"),
-        ("--cause death --on 2004-03-20 --term-end 2004-03-19", "current term"),
+        ("--cause death --on 2004-03-20 --term-end 2004-03-19", "@term-ends-too-early()"),
         ("--cause death --on 2004-03-20 --senate-chair perhaps", "unable"),
     ] {
         let senate = if arguments.contains("senate") { "" } else { " --senate-chair able" };
         let line = format!("succession {arguments}{senate}");
         let run = saylau(line.split_whitespace());
         assert_eq!(run.code, Some(2), "{arguments}: {}{}", run.stdout, run.stderr);
-        assert!(run.stderr.contains(help), "{arguments}: {}", run.stderr);
+        assert!(run.stderr.contains_like(help), "{arguments}: {}", run.stderr);
     }
 }

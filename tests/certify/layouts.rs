@@ -3,6 +3,8 @@
 use std::collections::BTreeSet;
 use std::fs;
 
+use saylau_testing::Like;
+
 use super::{Outcome, Workdir, numbered, outcome};
 
 const PRESIDENT: &str = "--kind president --date 1999-01-10";
@@ -69,7 +71,7 @@ fn senate_region_without_quorum_elects_nobody() {
     let dir = Workdir::new();
     dir.save("a.csv", numbered("ballot,region,candidate", &rows))
         .save("v.csv", "region,electors\nAkmola,100\nAktobe,100\n");
-    assert!(dir.certify_error("a.csv --kind senate --date 1999-09-17", 2).contains("--voters"));
+    assert!(dir.certify_error("a.csv --kind senate --date 1999-09-17", 2).contains_like("@quorum-needs-voters()"));
     let found = dir.certify("a.csv --kind senate --date 1999-09-17 --voters v.csv", &[]);
     let elected: Vec<Vec<&String>> = found.iter().map(|(_, _, named)| named.keys().collect()).collect();
     assert_eq!(elected, [vec!["Abenov"], vec![]]);

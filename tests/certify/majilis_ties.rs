@@ -1,5 +1,7 @@
 //! Ties in Majilis constituencies since 2023 (Law on Elections, Art. 95(3)).
 
+use saylau_testing::Like;
+
 use super::{Workdir, outcome};
 
 const FIRST: &str = "a.csv --kind majilis-constituency --date 2023-03-19";
@@ -32,7 +34,7 @@ fn last_remaining_leader_is_elected_without_vote() {
     let dir = three_tied();
     dir.certify(FIRST, &[]);
     let printed = dir.stdout("certify out-election --withdrawn Ash --withdrawn Fir --out out");
-    assert!(printed.contains("Elm is elected") && !printed.contains("--second-round"), "{printed}");
+    assert!(printed.contains_like("@headline-elected(option=Elm)") && !printed.contains("--second-round"), "{printed}");
     dir.stdout("verify out --inputs out-election");
     dir.stdout("export out --out export");
     assert!(dir.read("export/election-results.json").contains("\"winner\""));
@@ -45,15 +47,15 @@ fn runoff_can_follow_where_another_constituency_needs_none() {
     dir.certify(&format!("{FIRST} --withdrawn Ash"), &[]);
     dir.save("b.csv", "constituency,candidate,votes\n2,Fir,31\n2,Yew,35\n");
     let printed = dir.stdout("certify out-election --second-round b.csv --second-date 2023-04-09 --out out");
-    for part in ["Elm is elected", "Yew is elected"] {
-        assert!(printed.contains(part), "{printed}");
+    for part in ["@headline-elected(option=Elm)", "@text-elected(option=Yew)"] {
+        assert!(printed.contains_like(part), "{printed}");
     }
 }
 
 #[test]
 fn lot_cannot_replace_runoff() {
     let refusal = three_tied().certify_error(&format!("{FIRST} --lot Ash"), 2);
-    assert!(refusal.contains("it does not match any tie"), "{refusal}");
+    assert!(refusal.contains_like("@decision-unused()"), "{refusal}");
 }
 
 #[test]
@@ -62,6 +64,6 @@ fn runoff_after_one_month_warns() {
         let dir = three_tied();
         dir.save("b.csv", "constituency,candidate,votes\n1,Ash,41\n1,Elm,41\n1,Fir,42\n");
         let printed = dir.output(&format!("certify {FIRST} --second-round b.csv --second-date {day} --out out"));
-        assert_eq!(printed.contains("the deadline was 2023-04-19"), warns, "{printed}");
+        assert_eq!(printed.contains_like("@runoff-late(last=2023-04-19)"), warns, "{printed}");
     }
 }

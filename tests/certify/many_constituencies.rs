@@ -7,6 +7,7 @@ use std::path::Path;
 use saylau_record::record::record_at;
 use saylau_record::results_csv;
 use saylau_record::signers::commission_sha256;
+use saylau_testing::Like;
 
 use super::Workdir;
 use crate::node::script;
@@ -80,7 +81,11 @@ fn audit_sheet_pairs_must_stay_in_order() {
         dir.run(&format!("audit assess out out-audit/counts.csv {SEED}"), &[])
     };
     let swapped = assess(format!("\"Elm, {at}\",{at},Ash {at},{votes},x,x,0\n"));
-    assert!(swapped.stderr.contains(&format!("line 2, column `option_1`: expected `Ash {at}`")), "{}", swapped.stderr);
+    assert!(
+        swapped.stderr.contains_like(&format!("@audit-option-order(line=2, column=option_1, option=Ash {at})")),
+        "{}",
+        swapped.stderr
+    );
     assert_eq!(assess(format!("Ash {at},{},\"Elm, {at}\",{at},x,x,1\n", votes - 1)).code, Some(1));
     assert!(dir.read("out-audit/audit.json").contains(&format!("\"found\":[{},{at},1]", votes - 1)));
     assert_verifies_in_browser(&[&dir.path().join("out"), &dir.path().join("out-audit")]);

@@ -2,9 +2,10 @@
 
 use std::fs;
 
+use saylau_testing::is_exhaustive;
 use serde_json::{Value, json};
 
-use crate::program::{is_exhaustive, saylau};
+use crate::program::saylau;
 
 #[test]
 fn seats_and_margin_for_1500_lists() {

@@ -1,5 +1,6 @@
 //! `verify` succeeds only if everything that the user named was checked and agrees.
 
+use saylau_testing::Like;
 use serde_json::Value;
 
 use super::Workdir;
@@ -62,7 +63,7 @@ fn vote_fails_with_commission_or_unreadable_inputs() {
 fn uncountable_inputs_fail_verification() {
     let dir = with_three_members();
     dir.stdout(&format!("certify {ELECTION} --out out"));
-    assert!(assert_fails(&dir, "out --inputs missing").contains("files that cannot be counted"));
+    assert!(assert_fails(&dir, "out --inputs missing").contains_like("@found-uncountable-files()"));
 }
 
 #[test]
@@ -80,10 +81,10 @@ fn is_called_certified(dir: &Workdir) -> [bool; 5] {
     dir.stdout("export out --out export");
     let export: Value = serde_json::from_str(&dir.read("export/election-results.json")).unwrap();
     [
-        dir.read("out/report.html").contains("Certified: signed by"),
-        dir.read("protocol.html").contains("Certified: signed by"),
+        dir.read("out/report.html").contains_like("@state-certified()"),
+        dir.read("protocol.html").contains_like("@state-certified()"),
         export["Status"] == "certified",
-        dir.stdout("diff out out").contains("Certified: signed by"),
+        dir.stdout("diff out out").contains_like("@state-certified()"),
         dir.run("verify out --inputs election --commission real.csv --require-certified", &[]).code == Some(0),
     ]
 }

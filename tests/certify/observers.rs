@@ -1,5 +1,6 @@
 //! Tests comparing an observer's table with a result.
 
+use saylau_testing::Like;
 use serde_json::{Value, json};
 
 use super::Workdir;
@@ -56,10 +57,13 @@ fn different_winner_and_uncompared_rows_are_reported() {
     let found = diff(&dir, "station,Ash,Elm,Oak\n1,260,320,3\n9,100,120,5\n", &[], 1);
     assert_eq!((&found["unknown_stations"], &found["unknown_names"]), (&json!(["9"]), &json!(["Oak"])));
     let text = dir.run("diff out seen.csv", &[]).stdout;
-    for expected in
-        ["Ash: 300 → 260 (−40)", "- Ash is elected.\n  + Elm is elected.", "Not compared (1): 9.", "votes of Oak"]
-    {
-        assert!(text.contains(expected), "{expected}\n{text}");
+    for expected in [
+        "Ash: 300 → 260 (−40)",
+        "- @headline-elected(option=Ash)\n  + @headline-elected(option=Elm)",
+        "@observed-unknown-stations(all=1, list=9)",
+        "@observed-unknown-names(list=Oak)",
+    ] {
+        assert!(text.contains_like(expected), "{expected}\n{text}");
     }
 }
 
@@ -67,14 +71,14 @@ fn different_winner_and_uncompared_rows_are_reported() {
 fn uncompared_figures_are_not_reported_as_equal() {
     let dir = certified(THREE, PRESIDENT);
     for (table, agreeing, reason) in [
-        ("station,Ash,Elmm\n1,300,980\n2,250,260\n", "0 of 2", "the votes of Elmm"),
-        ("station,Ash,Elm\n1,300,280\n9,100,720\n", "1 of 2", "Not compared (1): 9."),
-        ("station,on_list,Ash,Elm\n1,900,300,280\n2,800,250,260\n", "0 of 2", "does not state these figures"),
+        ("station,Ash,Elmm\n1,300,980\n2,250,260\n", "0 of 2", "@observed-unknown-names(list=Elmm)"),
+        ("station,Ash,Elm\n1,300,280\n9,100,720\n", "1 of 2", "@observed-unknown-stations(all=1, list=9)"),
+        ("station,on_list,Ash,Elm\n1,900,300,280\n2,800,250,260\n", "0 of 2", "@observed-unknown-accounts()"),
     ] {
         let found = diff(&dir, table, &[], 1);
         assert_eq!((&found["equal"], &found["changes_outcome"]), (&json!(false), &Value::Null), "{table}");
         let text = dir.run("diff out seen.csv", &[]).stdout;
-        assert!(text.contains(&format!("Stations that agree: {agreeing}.")) && text.contains(reason), "{text}");
+        assert!(text.contains(&format!("Stations that agree: {agreeing}.")) && text.contains_like(reason), "{text}");
     }
     diff(&dir, "station,Ash,Elmm\n1,300,280\n2,250,260\n", &["--same", "Elmm=Elm"], 0);
     assert_eq!(diff(&dir, &THREE.replace("250", "2x0"), &[], 2)["equal"], false);

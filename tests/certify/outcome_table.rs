@@ -1,5 +1,7 @@
 //! Tests of `outcome.csv`. The expected shares and seats are computed by hand.
 
+use saylau_testing::Like;
+
 use super::{Workdir, numbered};
 use crate::program::fixtures;
 
@@ -105,7 +107,11 @@ fn tally_result_and_export_have_the_same_table() {
 fn tally_asks_for_a_rule() {
     let run =
         Workdir::new().save("votes.csv", "station,Ash,Elm\n1,30,20\n").run("tally votes.csv --format outcome", &[]);
-    assert!(run.code == Some(2) && run.stdout.is_empty() && run.stderr.contains("--rule"), "{}", run.stderr);
+    assert!(
+        run.code == Some(2) && run.stdout.is_empty() && run.stderr.contains_like("@outcome-needs-rule()"),
+        "{}",
+        run.stderr
+    );
 }
 
 #[test]

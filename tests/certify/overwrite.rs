@@ -3,6 +3,7 @@
 use std::fs;
 
 use saylau_record::digest::sha256;
+use saylau_testing::Like;
 
 use super::Workdir;
 
@@ -21,7 +22,7 @@ impl Workdir {
     fn assert_occupied(&self, line: &str) {
         let run = self.run(line, &[]);
         assert_eq!(run.code, Some(2), "{line}\n{}{}", run.stdout, run.stderr);
-        assert!(run.stderr.contains("belongs to another election"), "{line}\n{}", run.stderr);
+        assert!(run.stderr.contains_like("@folder-of-other-election()"), "{line}\n{}", run.stderr);
     }
 }
 
@@ -66,9 +67,15 @@ fn result_with_another_outcome_is_kept_and_named() {
         let kept = format!("o-replaced-{}", &sha256(record.as_bytes())[..8]);
 
         let printed = dir.save("t.csv", second).output(&command);
-        assert!(printed.contains("Elm is elected") && printed.contains(&format!("kept in {kept}")), "{printed}");
+        assert!(
+            printed.contains_like("@headline-president(option=Elm)")
+                && printed.contains_like(&format!("@result-replaces-outcome(path={kept})")),
+            "{printed}"
+        );
         assert_eq!(dir.read(&format!("{kept}/record.json")), record);
-        assert!(dir.stdout(&format!("verify {kept} --inputs o-election")).contains("Ash is elected"));
+        assert!(
+            dir.stdout(&format!("verify {kept} --inputs o-election")).contains_like("@headline-president(option=Ash)")
+        );
         dir.stdout("verify o --inputs o-election");
     }
 }
@@ -110,6 +117,8 @@ fn another_vote_is_not_replaced() {
     save("2003-05-21", 28).assert_occupied("vote v --out o");
     save("2003-05-14", 28).stdout("vote v --out o");
     assert_eq!(dir.kept_results(), [""; 0]);
-    assert!(save("2003-05-14", 10).output("vote v --out o").contains("kept in o-replaced-"));
+    assert!(
+        save("2003-05-14", 10).output("vote v --out o").contains_like("@result-replaces-outcome(path=o-replaced-[..])")
+    );
     dir.stdout(&format!("verify {}", dir.kept_results()[0]));
 }

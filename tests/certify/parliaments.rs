@@ -3,6 +3,8 @@
 use std::collections::BTreeMap;
 use std::fs;
 
+use saylau_testing::Like;
+
 use super::Workdir;
 use crate::program::fixtures;
 
@@ -101,21 +103,21 @@ fn invalid_settings_are_reported() {
         |text: &str, options: &str| with_table(text).certify_error(&format!("votes.csv {LISTS} {options}"), 2);
     for (text, options, expected) in [
         (&*DISTRICTS.replace("North,5,Marsh", "North,4,Marsh"), "", "votes.csv:4"),
-        (&DISTRICTS.replace("South,3", "South,"), "--others Others", "No row states the seats of “South”"),
+        (&DISTRICTS.replace("South,3", "South,"), "--others Others", "@seats-row-missing(constituency=South)"),
         (DISTRICTS, "", "--others Others"),
-        (DISTRICTS, "--others Others --others Lake", "`--others Lake`: no candidate or list has this name"),
-        (DISTRICTS, "--others Others --list-threshold Mrsh=3", "did you mean `Marsh`?"),
-        (DISTRICTS, "--others Others --list-threshold Others=3", "no candidate or list has this name"),
-        (DISTRICTS, "--others Others --list-threshold Marsh", "takes a name and a share"),
+        (DISTRICTS, "--others Others --others Lake", "`--others Lake`: @name-matches-no-option()"),
+        (DISTRICTS, "--others Others --list-threshold Mrsh=3", "@did-you-mean-prefix(meant=Marsh)"),
+        (DISTRICTS, "--others Others --list-threshold Others=3", "@name-matches-no-option()"),
+        (DISTRICTS, "--others Others --list-threshold Marsh", "@invalid-list-threshold()"),
         (DISTRICTS, "--others Others --list-threshold Marsh=x", "Marsh=x"),
-        (DISTRICTS, "--others Others --seats 8 --column seats=2", "without --seats"),
+        (DISTRICTS, "--others Others --seats 8 --column seats=2", "@seats-option-redundant()"),
     ] {
         let output = refused(text, options);
-        assert!(output.contains(expected), "{options}: {output}");
+        assert!(output.contains_like(expected), "{options}: {output}");
     }
     let by_law = with_table(DISTRICTS)
         .certify_error("votes.csv --kind majilis-list --date 2021-01-10 --others Others --threshold-in nation", 2);
-    assert!(by_law.contains("it needs --rule party-list"), "{by_law}");
+    assert!(by_law.contains_like("@requires-party-list-rule()"), "{by_law}");
 }
 
 #[test]
@@ -131,7 +133,7 @@ fn others_need_not_be_on_ballot_paper() {
             let dir = with_table(text);
             let line = format!("votes.csv --kind majilis-list --date 2021-01-10 --others Others {paper}");
             assert_eq!(seats(&dir, &line, &[]), "Hill 32, River 66", "{line}");
-            assert!(dir.read("out/report.html").contains("Other lists"));
+            assert!(dir.read("out/report.html").contains_like("@title-other-lists()"));
         }
     }
 }
@@ -153,7 +155,8 @@ fn write_ins_count_in_base_but_are_not_elected() {
         let dir = with_table("candidate,votes\nAsh,300\nElm,200\nOak,10\nWrite-in,350\n");
         let output = dir.stdout(&format!("certify votes.csv {rule} --date 2024-06-09 --others Write-in --out out"));
         assert!(
-            output.contains("Ash and Elm go to a runoff.") && output.contains("as many as a leading candidate"),
+            output.contains_like("@headline-runoff(options=Ash and Elm)")
+                && output.contains_like("@step-others-lead()"),
             "{output}"
         );
     }
@@ -165,11 +168,14 @@ fn national_threshold_has_no_margins_or_audit() {
     let output = dir.stdout(&format!(
         "certify votes.csv {LISTS} --others Others --threshold 10 --threshold-in nation --steps --out out"
     ));
-    assert!(output.contains("Marsh clears its threshold with 210 votes in the nation."), "{output}");
-    assert!(output.contains("No margins are given") && dir.read("out/report.html").contains("No margins are given"));
+    assert!(output.contains_like("@step-nation-bar-met(list=Marsh, votes=210)"), "{output}");
+    assert!(
+        output.contains_like("@close-national-threshold()")
+            && dir.read("out/report.html").contains_like("@close-national-threshold()")
+    );
     assert!(!dir.read("out/record.json").contains("\"margins\""));
     let audit = dir.run("audit plan out", &[]);
-    assert!(audit.stderr.contains("has a national threshold"), "{}", audit.stderr);
+    assert!(audit.stderr.contains_like("@audit-national-threshold()"), "{}", audit.stderr);
 }
 
 #[test]
@@ -178,7 +184,7 @@ fn invalid_ballots_affect_national_threshold() {
         "certify votes.csv {LISTS} --others Others --threshold 10.5 --threshold-in nation --base ballots --out out"
     );
     let output = with_table(DISTRICTS).output(&line);
-    assert!(output.contains("This outcome holds if no invalid ballots were left out; 1 would change it."), "{output}");
+    assert!(output.contains_like("@outcome-assumes-no-invalid(place=, fewest=1)"), "{output}");
 }
 
 #[test]
@@ -187,7 +193,7 @@ fn settings_carry_over_to_rehearsal_and_aggregate() {
         (with_table(DISTRICTS), "--others Others --threshold 19 --threshold-in nation --list-threshold Hill=30");
     assert_eq!(seats(&dir, &format!("votes.csv {LISTS} {options}"), &[]), "River 8");
     dir.stdout("generate out-election --out rehearsal");
-    assert!(dir.stdout("certify rehearsal --out rehearsed").contains("8 of the 8 seats"));
+    assert!(dir.stdout("certify rehearsal --out rehearsed").contains_like("@headline-majority(seats=8, all=8)"));
 
     let seven = fixtures().join("oddities/a-commission-of-seven/keys");
     let definition = fs::read_to_string(seven.with_file_name("election.toml")).unwrap();
@@ -200,5 +206,9 @@ fn settings_carry_over_to_rehearsal_and_aggregate() {
         dir.stdout(&format!("certify votes.csv --only constituency={part} {LISTS} {options} {signed}"));
     }
     let whole = dir.stdout("certify North South --lower-commissions lower --out whole");
-    assert!(whole.contains("River has a majority: 8 of the 8 seats") && whole.contains("Other lists"), "{whole}");
+    assert!(
+        whole.contains_like("@headline-majority(party=River, seats=8, all=8)")
+            && whole.contains_like("@title-other-lists()"),
+        "{whole}"
+    );
 }

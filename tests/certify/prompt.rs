@@ -5,6 +5,7 @@ use std::io::{Read as _, Write as _};
 use std::process::{Child, Command, Stdio};
 
 use rustix::pty::{OpenptFlags, grantpt, ioctl_tiocgptpeer, openpt, unlockpt};
+use saylau_testing::Like;
 
 use super::Workdir;
 use crate::program::EXECUTABLE;
@@ -74,12 +75,17 @@ fn answer_resumes_run_and_prints_command() {
     let mut terminal = Terminal::start(&dir, "saylau tally 'my votes.csv' --rule plurality --seats 1 --threads 1");
     terminal.choose("--same");
     let (code, output) = terminal.finish();
-    assert!(code == Some(0) && output.contains("is elected"), "{output}");
+    assert!(code == Some(0) && output.contains_like("@headline-elected()"), "{output}");
 
     let command = output.lines().last().unwrap();
     assert!(command.starts_with("  saylau tally 'my votes.csv' --rule plurality"), "{output}");
     let (code, output) = Terminal::start(&dir, command).finish();
-    assert!(code == Some(0) && output.contains("is elected") && !output.contains("next time"), "{output}");
+    assert!(
+        code == Some(0)
+            && output.contains_like("@headline-elected()")
+            && !output.contains_like("@repeat-answers-command()"),
+        "{output}"
+    );
 }
 
 #[test]
@@ -92,7 +98,7 @@ fn only_listed_number_is_accepted() {
     assert!(terminal.read_until("type a number").ends_with("type a number"));
     terminal.type_line("0");
     let (code, output) = terminal.finish();
-    assert!(code == Some(2) && !output.contains("next time"), "{output}");
+    assert!(code == Some(2) && !output.contains_like("@repeat-answers-command()"), "{output}");
 }
 
 #[test]

@@ -1,5 +1,7 @@
 //! Tests the protocol that a commission signs.
 
+use saylau_testing::Like;
+
 use super::{Workdir, numbered};
 
 const PRESIDENT: &str = "a.csv --kind president --date 2005-12-04";
@@ -22,7 +24,7 @@ fn protocol(dir: &Workdir, table: &str, line: &str) -> (String, String) {
 #[track_caller]
 fn assert_contains(text: &str, parts: &[&str]) {
     for part in parts {
-        assert!(text.contains(part), "`{part}` is not in\n{text}");
+        assert!(text.contains_like(part), "`{part}` is not in\n{text}");
     }
 }
 
@@ -41,7 +43,12 @@ fn correction_shows_reason_and_before_and_after() {
     );
     assert_contains(
         &signed,
-        &["Elm is elected.|Ash is elected.", "Ballots cast|1,208", "Valid ballots|1,200", "|Seal|"],
+        &[
+            "@headline-elected(option=Elm)|@headline-elected(option=Ash)",
+            "@protocol-cast()|1,208",
+            "@account-valid()|1,200",
+            "|Seal|",
+        ],
     );
     assert_contains(&dir.read("out/report.html"), &["votes: Elm: 640 → <b>540</b>"]);
 }
@@ -54,9 +61,13 @@ fn every_acceptance_shows_station_and_reason() {
         protocol(&Workdir::new(), &table, &format!("{PRESIDENT} --accept boxes-not-accounted --reason Flood"));
     assert_contains(
         &signed,
-        &["Reason: Flood", "4701|Ballots in the boxes are not accounted for. The box held 769", "120 accepted in all"],
+        &[
+            "Reason: Flood",
+            "4701|@finding-boxes-not-accounted.heading(). @finding-boxes-not-accounted(in_boxes=769)",
+            "@protocol-accepted-in-all(accepted=120)",
+        ],
     );
-    assert!(signed.contains("|Reason: Flood") && !annexes.contains("decided on"), "{signed}\n{annexes}");
+    assert!(signed.contains("|Reason: Flood") && !annexes.contains_like("@minutes-no-quorum()"), "{signed}\n{annexes}");
 }
 
 #[test]
@@ -74,9 +85,9 @@ fn assumption_is_not_stated_as_fact() {
         let table =
             format!("{header},on_list,Ash,Elm\nAkmola,900{more},400{more},200\nAktobe,800{more},310{more},215\n");
         let (signed, annexes) = protocol(&Workdir::new(), &table, PRESIDENT);
-        assert_eq!(signed.contains("stations counted|2|"), are_stations, "{signed}");
+        assert_eq!(signed.contains_like("@protocol-stations()|2|"), are_stations, "{signed}");
         assert!(["nvalid", "Turnout", "are only"].iter().all(|assumed| !signed.contains(assumed)), "{signed}");
-        assert_contains(&annexes, &["state no invalid ballots", "Totals were not checked"]);
+        assert_contains(&annexes, &["@no-invalid-ballots-stated()", "@finding-rests-on(ballots=not-reconciled)"]);
     }
 }
 
@@ -84,7 +95,7 @@ fn assumption_is_not_stated_as_fact() {
 fn decision_lists_winners_in_natural_order() {
     let table = "constituency,candidate,votes\n10,Ash,30\n10,Elm,19\n2,Oak,28\n2,Yew,23\n1,Fir,12\n1,Lime,41\n";
     let (signed, _) = protocol(&Workdir::new(), table, "a.csv --kind majilis-constituency --date 2023-03-19");
-    let elected = "Constituency 1|Lime is elected.|Constituency 2|Oak is elected.|Constituency 10|Ash is elected.";
+    let elected = "Constituency 1|@outcome-elected(options=Lime, options-plural=one)|Constituency 2|@outcome-elected(options=Oak, options-plural=one)|Constituency 10|@headline-elected(option=Ash)";
     assert_contains(signed.split_once("|Decision|").unwrap().1, &[elected]);
 }
 
@@ -101,7 +112,10 @@ fn referendum_shows_question_or_blank_line() {
 fn all_leading_lists_are_named() {
     let table = "party,votes\nAsh,4100\nElm,3900\nFir,2000\n";
     let (signed, _) = protocol(&Workdir::new(), table, "a.csv --kind majilis-list --date 2004-09-19");
-    assert_contains(&signed, &["Ash and Elm win 4 seats each, of 10.|Other seats: Fir\u{a0}— 2."]);
+    assert_contains(
+        &signed,
+        &["@headline-no-first(option=Ash and Elm, seats=4, all=10)|@stand-others(list=Fir\u{a0}— 2)"],
+    );
 }
 
 #[test]
@@ -129,9 +143,11 @@ fn commission_without_keys_needs_no_digital_signature() {
     dir.save("m.csv", "name,role\nA. Alder,chairperson\nB. Birch,secretary\nC. Cedar,member\n");
     protocol(&dir, "candidate,votes\nAsh,70\nElm,30\n", &format!("{PRESIDENT} --commission m.csv"));
     for text in [dir.stdout("verify out"), dir.read("out/report.html")] {
-        assert_contains(&text, &["C. Cedar", "signs the printed protocol by hand", "2 of 3"]);
+        assert_contains(&text, &["C. Cedar", "@commission-by-hand()", "2 of 3"]);
         assert!(
-            ["not signed", "Signed by 0", "Nobody has signed"].iter().all(|expected| !text.contains(expected)),
+            ["not signed", "Signed by 0", "@commission-must-sign(signed-any=no)"]
+                .iter()
+                .all(|expected| !text.contains_like(expected)),
             "{text}"
         );
     }

@@ -1,5 +1,7 @@
 //! Tests that doubtful ballots raise a question, and that the suggested option answers it.
 
+use saylau_testing::Like;
+
 use super::{Workdir, numbered, outcome};
 
 const LINE: &str = "a.csv --kind president --date 1999-01-10";
@@ -76,7 +78,7 @@ fn suggested_command_certifies_runoff() {
     let output = first.stdout + &first.stderr;
     assert!(output.contains("saylau certify first-election --out first --second-round "), "{output}");
     dir.save("b.csv", numbered("ballot,station,choice", &[("1,Abenov Arman", 70), ("2,Bekova Dana", 71)]));
-    assert!(dir.certify_error(&format!("{LINE} --second-round b.csv"), 2).contains("--second-date"));
+    assert!(dir.certify_error(&format!("{LINE} --second-round b.csv"), 2).contains_like("@runoff-date-missing()"));
     let found = dir.certify(&format!("{LINE} --second-round b.csv --second-date 1999-01-24"), &[]);
     assert!(found.contains(&outcome(&[("Abenov Arman", 70), ("Bekova Dana", 71)], "elected", &["Bekova Dana"])));
 }

@@ -3,6 +3,7 @@
 use std::fmt::Write as _;
 use std::fs;
 
+use saylau_testing::Like;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
@@ -44,7 +45,7 @@ impl Folder {
     fn assert_fails(&self, command: &str, code: i32, expected: &str) {
         let run = self.run(command);
         assert!(
-            run.code == Some(code) && run.stderr.replace(['\'', '"'], "").contains(expected),
+            run.code == Some(code) && run.stderr.replace(['\'', '"'], "").contains_like(expected),
             "{command}: {:?}, {}",
             run.code,
             run.stderr
@@ -82,7 +83,7 @@ fn record_has_paths_but_no_unused_preferences() {
     assert_eq!(record["sums"][0]["paths"], json!({ "nation": paths }));
     assert!(record.get("closeness").is_none());
     let findings = fs::read_to_string(folder.0.path().join("result/findings.csv")).unwrap();
-    assert!(findings.contains("5 paths were taken by fewer than 2 ballots."), "{findings}");
+    assert!(findings.contains_like("@finding-rare-paths(paths=5, bound=2)"), "{findings}");
     // An earlier export is replaced, including its summaries.
     for _ in 0..2 {
         folder.output("export @result --out @export");
@@ -90,12 +91,15 @@ fn record_has_paths_but_no_unused_preferences() {
     assert_eq!(folder.json("export/rctab-1.json")["results"][4]["tally"], json!({ "Ash": "8", "Birch": "13" }));
     folder.output("protocol @result --lang en --out @protocol.html");
     let lots = [
-        ("result/report.html", "Round 3. Cedar and Dogwood are tied in round 3. Lot drawn on"),
-        ("protocol.html", "A lot settled the tie between Cedar and Dogwood."),
+        (
+            "result/report.html",
+            "Round 3. @step-ranked-tie(options=Cedar and Dogwood, round=3) @step-decided-by-lot(date-any=yes)",
+        ),
+        ("protocol.html", "@stand-lot(options=Cedar and Dogwood)"),
     ];
     for (page, lot) in lots {
         let page = fs::read_to_string(folder.0.path().join(page)).unwrap();
-        assert!(page.contains(lot), "{lot}");
+        assert!(page.contains_like(lot), "{lot}");
     }
 }
 
@@ -139,11 +143,13 @@ fn tie_suggests_lot_and_lot_requires_tie() {
     let folder = Folder::with_runoff(|toml| toml);
     let tally = format!("tally @ballots.csv {RUNOFF}");
     assert!(folder.output(&tally).trim_end().ends_with("--date 2024-06-09 --lot NAME"));
-    folder.assert_fails(&format!("{tally} --lot Fir --format rctab"), 3, "who is eliminated: Cedar; Dogwood.");
+    folder.assert_fails(&format!("{tally} --lot Fir --format rctab"), 3, "@draw-lot-elimination(names=Cedar; Dogwood)");
     assert_eq!(folder.run(&format!("{tally} --format rctab")).stdout, "");
-    assert!(folder.output(&format!("{tally} --lot Fir --lot Dogwood")).contains("Birch is elected."));
-    folder.assert_fails(&format!("{tally} --lot Ash"), 2, "does not name any of those tied: Cedar; Dogwood; Fir");
-    folder.assert_fails(&format!("{tally} --lot Fir --lot Dogwood --lot Ash"), 2, "does not match any tie");
+    assert!(
+        folder.output(&format!("{tally} --lot Fir --lot Dogwood")).contains_like("@headline-elected(option=Birch)")
+    );
+    folder.assert_fails(&format!("{tally} --lot Ash"), 2, "@lot-names-nobody(names=Cedar; Dogwood; Fir)");
+    folder.assert_fails(&format!("{tally} --lot Fir --lot Dogwood --lot Ash"), 2, "@decision-unused()");
 }
 
 #[test]
@@ -154,7 +160,7 @@ fn single_choice_ballots_are_rejected() {
         .concat();
     for header in ["Cast Vote Record,Precinct,Mayor", "ballot,station,choice"] {
         let folder = Folder::with(&[("ballots.csv", &format!("{header}\n{rows}"))]);
-        folder.assert_fails(&format!("certify @ballots.csv {RUNOFF}"), 3, "the preferences after the first");
+        folder.assert_fails(&format!("certify @ballots.csv {RUNOFF}"), 3, "@word-account-preferences()");
     }
 }
 
@@ -162,21 +168,21 @@ fn single_choice_ballots_are_rejected() {
 fn inapplicable_options_are_rejected() {
     let folder = Folder::with_runoff(|toml| toml);
     for (options, expected) in [
-        ("--rule stv --seats 2", "add --method scotland or --method portland"),
-        ("--rule stv --method scotland", "specify the number of seats"),
-        ("--rule stv --method portland --seats 2 --batch", "--rule stv does not use --batch"),
-        ("--rule instant-runoff --seats 2", "instant runoff fills one seat"),
-        ("--rule plurality --seats 1 --until-two", "--until-two needs --rule instant-runoff"),
-        ("--rule party-list --seats 3 --method scotland", "this method requires --rule stv"),
-        ("--rule plurality --seats 1 --format rctab", "--format rctab needs"),
+        ("--rule stv --seats 2", "@stv-method-missing()"),
+        ("--rule stv --method scotland", "@seats-missing()"),
+        ("--rule stv --method portland --seats 2 --batch", "@option-unused-by-rule(by=--rule stv, option=--batch)"),
+        ("--rule instant-runoff --seats 2", "@instant-runoff-one-seat()"),
+        ("--rule plurality --seats 1 --until-two", "@option-requires-ranked(option=until-two)"),
+        ("--rule party-list --seats 3 --method scotland", "@method-requires-stv()"),
+        ("--rule plurality --seats 1 --format rctab", "@rctab-needs-ranked-rule()"),
     ] {
         folder.assert_fails(&format!("tally @ballots.csv --date 2024-06-09 {options}"), 2, expected);
     }
     for (line, with, expected) in [
-        ("kind = \"custom\"", "kind = \"custom\"\nranks = \"first\"", "`ranks` does not apply"),
-        ("kind = \"custom\"", "kind = \"custom\"\nvotes_each = 2", "`votes_each` does not apply"),
-        ("date = 2024-06-09", "date = 2024-06-09\npart = \"North\"", "cannot be added up from parts"),
-        ("role = \"write-in\"", "role = \"against-all\"", "no rule for votes against all"),
+        ("kind = \"custom\"", "kind = \"custom\"\nranks = \"first\"", "@key-unused-in-ranked(key=ranks)"),
+        ("kind = \"custom\"", "kind = \"custom\"\nvotes_each = 2", "@key-unused-in-ranked(key=votes_each)"),
+        ("date = 2024-06-09", "date = 2024-06-09\npart = \"North\"", "@ranked-from-parts()"),
+        ("role = \"write-in\"", "role = \"against-all\"", "@ranked-against-all()"),
         ("\"instant-runoff\"", "\"stv\", method = \"d-hondt\", seats = 2", "scotland, portland"),
     ] {
         Folder::with_runoff(|toml| toml.replacen(line, with, 1)).assert_fails("certify @ --out @result", 2, expected);
@@ -187,12 +193,12 @@ fn inapplicable_options_are_rejected() {
 fn audits_and_corrections_reject_ranked_count() {
     let folder = Folder::with_runoff(|toml| toml);
     folder.output("certify @ --out @result");
-    folder.assert_fails("audit plan @result", 2, "sampling is not defined");
+    folder.assert_fails("audit plan @result", 2, "@sample-multiple-marks()");
     let folder = Folder::with_runoff(|toml| toml + "\n[corrections]\nfile = \"corrections.csv\"\n");
     let corrections =
         "date,author,reason,contest,station,figure,old,new\n2024-06-11,Commission,Recount,seat,North,Ash,7,9\n";
     fs::write(folder.0.path().join("corrections.csv"), corrections).unwrap();
-    folder.assert_fails("certify @ --out @result", 2, "the figures of a ranked count cannot be corrected");
+    folder.assert_fails("certify @ --out @result", 2, "@ranked-not-correctable()");
 }
 
 #[test]
@@ -217,11 +223,11 @@ fn blt_accepts_any_name_quoting() {
 fn malformed_blt_reports_line() {
     for (rest, expected) in [
         ("1.5 2 0\n0\nAsh\nBirch", "`1.5`"),
-        ("1 3 0\n0\nAsh\nBirch", "there is no candidate `3`"),
-        ("1 2 1\n0\nAsh\nBirch", "does not end with 0"),
-        ("1 2 0", "the end-of-ballots marker is missing"),
-        ("0\nAsh", "but has a different number of distinct names"),
-        ("0\nAsh\nAsh", "but has a different number of distinct names"),
+        ("1 3 0\n0\nAsh\nBirch", "@blt-candidate-unknown(number=3)"),
+        ("1 2 1\n0\nAsh\nBirch", "@blt-line-unterminated()"),
+        ("1 2 0", "@blt-end-missing()"),
+        ("0\nAsh", "@blt-name-count()"),
+        ("0\nAsh\nAsh", "@blt-name-count()"),
     ] {
         let folder = Folder::with(&[("ward.blt", &format!("2 1\n3 1 2 0\n{rest}\n"))]);
         folder.assert_fails(&format!("tally @ward.blt {RUNOFF}"), 2, expected);
@@ -353,22 +359,22 @@ fn blt_is_tokenised() {
     let options =
         "4 1\n[nick a b c d]\n[withdrawn d]\n8 a 0\n7 d b 0\n5 c b 0\n0\n\"Ash\" \"Birch\" \"Cedar\" \"Elm\" \"Chair\"";
     assert_elects_birch(options, "");
-    assert_rejected(&options.replace("withdrawn", "excluded"), "unknown BLT option");
+    assert_rejected(&options.replace("withdrawn", "excluded"), "@blt-option-unknown()");
 }
 
 #[test]
 fn blt_content_is_never_dropped_or_guessed() {
     let plain = blt(|_| "1".to_owned(), QUOTED);
-    assert_rejected(&plain.repeat(2), "these ballots come after the end-of-ballots marker");
-    assert_rejected("2 1\n3 1 0\n0\n\"Ash\" \"Birch\"\n\"Chair\"\n\"Minutes\"\n", "a candidate or a party");
-    assert_rejected("3 1\n(a) 1 2 0\n(b) 1 3 0\n0\nAsh\nBirch\nCedar\nChair\n", "or the first preference");
+    assert_rejected(&plain.repeat(2), "@blt-ballots-after-end()");
+    assert_rejected("2 1\n3 1 0\n0\n\"Ash\" \"Birch\"\n\"Chair\"\n\"Minutes\"\n", "@blt-name-ambiguous()");
+    assert_rejected("3 1\n(a) 1 2 0\n(b) 1 3 0\n0\nAsh\nBirch\nCedar\nChair\n", "@blt-id-ambiguous()");
     for (text, expected) in [
         (plain.replace("\"Cedar\"\n", ""), "“Chair” is the title"),
-        (plain.replace("3 1\n", "3 1\n[tie 3 2 1]\n"), "`[tie 3 2 1]` is ignored"),
-        (blt(|number| format!("(b{})", number % 19), QUOTED), "is listed again"),
+        (plain.replace("3 1\n", "3 1\n[tie 3 2 1]\n"), "@blt-option-ignored(option=[tie 3 2 1])"),
+        (blt(|number| format!("(b{})", number % 19), QUOTED), "@finding-ballot-repeated()"),
     ] {
         let run = Folder::with(&[("ward.blt", &text)]).run(&format!("tally @ward.blt {RUNOFF}"));
-        assert!(run.output().contains(expected), "{}", run.output());
+        assert!(run.output().contains_like(expected), "{}", run.output());
     }
 }
 
@@ -381,15 +387,15 @@ fn stored_election_keeps_handling_of_ids_and_gaps() {
         rule = { rule = \"stv\", method = \"scotland\", seats = 1 }\noption = [{ id = \"Ash\" }, { id = \"Birch\" }, { id = \"Cedar\" }]\n\
         [[source]]\nkind = \"ballots\"\nlayout = \"cvr\"\ncontest = \"chair\"\nfiles = [\"ward.blt\"]\n[source.columns]\n";
     fs::write(folder.0.path().join("election.toml"), toml).unwrap();
-    assert!(folder.output("certify @ --out @result").contains("Birch is elected"));
+    assert!(folder.output("certify @ --out @result").contains_like("@headline-elected(option=Birch)"));
 }
 
 #[test]
 fn scottish_ballot_ends_at_gap() {
     let folder = Folder::with(&[("ward.blt", "3 1\n4 1 0\n3 2 0\n2 3 - 2 0\n0\nAsh\nBirch\nCedar\nChair\n")]);
     let tally = "tally @ward.blt --rule stv --method scotland --date 2024-06-09";
-    assert!(folder.output(tally).contains("Ash is elected"));
-    assert!(folder.output(&format!("{tally} --skipped-ranks 1")).contains("Birch is elected"));
+    assert!(folder.output(tally).contains_like("@headline-elected(option=Ash)"));
+    assert!(folder.output(&format!("{tally} --skipped-ranks 1")).contains_like("@headline-elected(option=Birch)"));
 }
 
 #[test]
@@ -422,11 +428,11 @@ fn ballot_rows_are_grouped_by_shared_key() {
         let anew = |number: usize| format!("P{},B-{},", number % 2, number / 2);
         assert_elects_birch(&rows("precinct,ballot,rank,choice", first, &anew), options);
     }
-    assert_rejected(&rows("ballot_id,rank,choice", 0, &|number| format!("B-{number},")), "Some ranks are 0");
+    assert_rejected(&rows("ballot_id,rank,choice", 0, &|number| format!("B-{number},")), "@ask-zero-rank()");
     assert_elects_birch(&rows("ref,preference,candidate", 1, &|number| format!("k{number}z,")), " --column ballot=ref");
     let plain = rows("ballot_id,rank,choice", 1, &|number| format!("B-{number},"));
     assert_elects_birch(&plain.replace(",1,", ",1st,").replace(",2,", ",2nd,").replace(",3,", ",3rd,"), "");
-    assert_rejected(&rows("rank,choice", 1, &|_| String::new()), "Which column identifies the ballot?");
+    assert_rejected(&rows("rank,choice", 1, &|_| String::new()), "@ask-ballot-id-column()");
 }
 
 #[test]
@@ -455,7 +461,7 @@ fn number_in_rank_column_is_candidate() {
 
 #[test]
 fn column_per_voter_is_rejected() {
-    assert_rejected("Candidate,Al,Bo,Cy,Di\nAsh,1,2,1,3\nBirch,2,1,3,1\nCedar,3,3,2,2\n", "a column for each voter");
+    assert_rejected("Candidate,Al,Bo,Cy,Di\nAsh,1,2,1,3\nBirch,2,1,3,1\nCedar,3,3,2,2\n", "@ranks-transposed()");
 }
 
 #[test]
@@ -466,7 +472,7 @@ fn many_spoilt_ballots_are_a_question() {
         _ => "1",
     };
     let table = side_by_side("Ash,Birch,Cedar", |_| String::new(), |who, ranking| points(who, ranking).to_owned());
-    assert_rejected(&table, "15 of 20 ballots have no first preference, or several");
+    assert_rejected(&table, "@ask-irregular-ranks(odd=15, all=20)");
     assert_rejected(&table, "--same 3=1 --same 2=2 --same 1=3");
     assert_elects_birch(&table, " --same 3=1 --same 2=2 --same 1=3");
 }

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use saylau::{Chamber, Input, Language};
+use saylau_testing::Like;
 
 use super::{Workdir, outcome};
 
@@ -42,22 +43,22 @@ fn repeat_election_and_by_election_fill_their_seats() {
     assert!(output.contains("Art. 99"), "{output}");
     assert_eq!(deputies(&dir, &["later", "first", "repeat"]).unwrap(), ["Yew", "Fir"]);
 
-    assert!(deputies(&dir, &["repeat"]).unwrap_err().contains("specify that result too"));
-    assert!(deputies(&dir, &["first", "repeat", "again"]).unwrap_err().contains("fill the same seat"));
-    assert!(deputies(&dir, &["first", "first"]).unwrap_err().contains("fill the same seat"));
+    assert!(deputies(&dir, &["repeat"]).unwrap_err().contains_like("@completed-result-missing()"));
+    assert!(deputies(&dir, &["first", "repeat", "again"]).unwrap_err().contains_like("@seat-filled-twice()"));
+    assert!(deputies(&dir, &["first", "first"]).unwrap_err().contains_like("@seat-filled-twice()"));
 }
 
 #[test]
 fn only_open_seat_within_term_can_be_filled() {
     let dir = with_open_seat();
     for (options, refusal) in [
-        ("2004-11-14 one.csv --completes first", "add --by-election"),
-        ("2004-09-19 two.csv --completes first", "not before this one"),
-        ("2004-11-21 two.csv --completes first", "election was 2004-11-19"),
+        ("2004-11-14 one.csv --completes first", "@completes-seat-filled()"),
+        ("2004-09-19 two.csv --completes first", "@completes-not-earlier()"),
+        ("2004-11-21 two.csv --completes first", "@ask-late-repeat-election(last=2004-11-19)"),
         ("2004-11-14 two.csv --by-election", "--completes"),
     ] {
         let output = dir.certify_error(&format!("{MAJILIS} {options}"), 2);
-        assert!(output.contains(refusal), "{options}: {output}");
+        assert!(output.contains_like(refusal), "{options}: {output}");
     }
 }
 
@@ -66,7 +67,7 @@ fn late_files_for_annulled_place_are_rejected() {
     let dir = with_open_seat();
     dir.save("late.csv", format!("{HEADER}2,202,Oak,31\n2,202,Fir,15\n"));
     let output = dir.certify_error("first-election late.csv", 2);
-    assert!(output.contains("“202” is annulled"), "{output}");
+    assert!(output.contains_like("@station-is-annulled(names=“202”)"), "{output}");
 }
 
 #[test]
@@ -77,7 +78,7 @@ fn akim_tie_leads_to_repeat_election() {
     let output = dir.stdout("certify tie.csv --kind akim --date 2023-11-05 --out tie");
     assert!(output.contains("113-9"), "{output}");
     let output = dir.stdout("certify repeat.csv --kind akim --date 2023-12-03 --completes tie --out repeat");
-    assert!(output.contains("Ash is elected") && output.contains("113-10"), "{output}");
+    assert!(output.contains_like("@headline-elected(option=Ash)") && output.contains("113-10"), "{output}");
     dir.stdout("verify repeat --inputs repeat-election --former tie");
 }
 

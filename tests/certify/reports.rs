@@ -1,5 +1,7 @@
 //! Tests how the terminal, the report and the protocol present each kind of election.
 
+use saylau_testing::{Like, assert_in_order};
+
 use super::{Workdir, numbered};
 
 impl Workdir {
@@ -13,13 +15,6 @@ impl Workdir {
     }
 }
 
-#[track_caller]
-fn assert_in_order(text: &str, parts: &[&str]) {
-    parts.iter().fold(text, |rest, part| {
-        rest.split_once(part).unwrap_or_else(|| panic!("`{part}` is not in its place in\n{text}")).1
-    });
-}
-
 #[test]
 fn deciding_round_comes_first() {
     let dir = Workdir::new();
@@ -27,18 +22,21 @@ fn deciding_round_comes_first() {
     let rounds = "--second-round president/second.csv --second-date 1999-01-24";
     let [terminal, page, protocol] =
         dir.render(&format!("president/ballots.csv --kind president --date 1999-01-10 {rounds}"));
-    let (title, won) = ("Election of the President", "Berikova is elected President.");
-    let led = "Akhmetov and Berikova went to the runoff.";
-    assert_in_order(&terminal, &[won, "Runoff, 24 January 1999", "First round, 10 January 1999"]);
-    assert_in_order(&page, &[title, won, "Second round", "24 January 1999", "First round", "10 January 1999", led]);
-    assert_in_order(&protocol, &[title, "Second round", "24 January 1999", "First round", "10 January 1999", led, won]);
-    for text in [terminal, page, protocol] {
-        assert!(!text.contains("Nobody is elected yet"), "{text}");
-    }
+    let (title, won) = ("@kind-president()", "@headline-president(option=Berikova)");
+    let led = "@outcome-led-to-runoff(options=Akhmetov and Berikova)";
+    assert_in_order(&terminal, &[won, "Runoff, 24 January 1999", "@title-first-round(), 10 January 1999"]);
     assert_in_order(
-        &dir.read("protocol.html"),
-        &["Office: President of the Republic of Kazakhstan", "Constituency: the whole Republic"],
+        &page,
+        &[title, won, "@title-second-round()", "24 January 1999", "@title-first-round()", "10 January 1999", led],
     );
+    assert_in_order(
+        &protocol,
+        &[title, "@title-second-round()", "24 January 1999", "@title-first-round()", "10 January 1999", led, won],
+    );
+    for text in [terminal, page, protocol] {
+        assert!(!text.contains_like("@outcome-runoff()") && !text.contains_like("@stand-counting()"), "{text}");
+    }
+    assert_in_order(&dir.read("protocol.html"), &["Office: @office-president()", "Constituency: @protocol-nation()"]);
 }
 
 /// Writes 67 constituencies with 10 ballots each. Every third has no majority. In each, the lists get 8 and 2 votes.
@@ -65,19 +63,21 @@ fn majilis_shows_seats_then_lists_then_constituencies() {
     majilis(&dir);
     // 45 constituencies elect; the lists have 536 and 134 votes, so 8 and 2 seats.
     let [terminal, page, protocol] = dir.render("ballots.csv --kind majilis --date 1999-10-10");
-    let (seats, contests) =
-        (["55 deputies are elected.", "Unity", "Steppe", "Party not stated"], ["Party lists", "Constituencies"]);
+    let (seats, contests) = (
+        ["@headline-deputies-elected(seats=55)", "Unity", "Steppe", "@seats-no-party()"],
+        ["@title-party-lists()", "Constituencies"],
+    );
     assert_in_order(&page, &[&seats[..], &contests].concat());
     assert_in_order(&protocol, &[&contests[..], &seats].concat());
     for text in [&terminal, &page, &protocol] {
         assert!(!text.contains("68 contests"), "{text}");
     }
-    let output = [seats[0], "22 seats go to a runoff.", contests[0], "8 seats", "2 seats", contests[1]];
+    let output = [seats[0], "@stand-runoffs(runoffs=22)", contests[0], "8 seats", "2 seats", contests[1]];
     assert_in_order(&terminal, &[&output[..], &["Elected in 45 constituencies", "runoff: 3, 6, 9,"]].concat());
-    assert_in_order(&page, &["Constituency 67</small>", "Waiting for a runoff</h3>", "Constituency 3</small>"]);
+    assert_in_order(&page, &["Constituency 67</small>", "@section-waiting()</h3>", "Constituency 3</small>"]);
     assert_in_order(
         &protocol,
-        &["Abenov C.P. is elected", "Waiting for a runoff", "Constituency 66<", "Signatures", "Kim C.O.", "Kim C.P."],
+        &["Abenov C.P. is elected", "@section-waiting()", "Constituency 66<", "Signatures", "Kim C.O.", "Kim C.P."],
     );
 }
 
@@ -89,11 +89,15 @@ fn region_without_quorum_shows_no_winner() {
         dir.render("senate/ballots.csv --kind senate --date 1999-09-17 --voters senate/electors.csv");
     assert_in_order(
         &terminal,
-        &["Abenov is elected senator for Akmola.", "Aktobe has no quorum.", "No quorum (101 needed)"],
+        &[
+            "@headline-senator(option=Abenov, region=Akmola)",
+            "@stand-no-quorum(list=Aktobe, list-plural=one)",
+            "@text-no-quorum() (101 needed)",
+        ],
     );
     for text in [&page, &protocol] {
-        assert!(text.contains("Abenov is elected senator for Akmola."), "{text}");
-        let void = "No quorum: 100 of 200 electors voted, 101 needed.";
+        assert!(text.contains_like("@headline-senator(option=Abenov, region=Akmola)"), "{text}");
+        let void = "@outcome-not-valid-for(reason=@reason-electors(part=100, whole=200, least=101))";
         assert_in_order(text, &["Akmola", "of 150 electors voted, 76 needed", void]);
     }
     let region = page.split("data-constituency=\"Aktobe\"").nth(1).unwrap().split("</table>").next().unwrap();
@@ -106,12 +110,15 @@ fn referendum_shows_turnout_first_and_does_not_round_to_threshold() {
     let dir = Workdir::new();
     dir.save("ballots.csv", numbered("ballot,answer", &[("yes", 5_001), ("no", 5_000)]));
     let [terminal, page, protocol] = dir.render("ballots.csv --kind referendum --date 2004-09-19 --voters 20001");
-    let (adopted, quorum) = ("The decision is adopted.", "10,001 of 20,001 voters took part, 10,001 needed.");
+    let (adopted, quorum) = ("@headline-adopted()", "@reason-took-part(part=10,001, whole=20,001, least=10,001).");
     assert_in_order(&terminal, &[adopted, "50.005%", quorum]);
     assert_in_order(&page, &[adopted, quorum, "50.005%"]);
     assert_in_order(&protocol, &[quorum, "50.005%", adopted]);
     let void = dir.stdout("tally ballots.csv --kind referendum --date 2004-09-19 --voters 20003");
-    assert_in_order(&void, &["No quorum", "Turnout", "49.998%", "10,001 of 20,003 voters took part, 10,002 needed."]);
+    assert_in_order(
+        &void,
+        &["@text-no-quorum()", "Turnout", "49.998%", "@reason-took-part(part=10,001, whole=20,003, least=10,002)."],
+    );
 }
 
 #[test]
@@ -120,7 +127,7 @@ fn list_margins_at_threshold_are_exact() {
     dir.save("akmola.csv", "station,Otan,Asar,Auyl\n1,43000,3500,3499\n2,43001,3500,3500\n");
     for text in dir.render("akmola.csv --kind majilis-list --date 2004-09-19") {
         assert_in_order(&text, &["7.00%", "6.999%"]);
-        assert_eq!(text.contains("Election of the Majilis by party lists"), text.contains('<'), "{text}");
+        assert_eq!(text.contains_like("@title-majilis-list()"), text.contains('<'), "{text}");
         assert!(!text.contains(" 0 votes") && !text.contains(">akmola<") && !text.contains(">contest<"), "{text}");
     }
 }
@@ -130,7 +137,7 @@ fn identifier_title_is_replaced_by_office() {
     let dir = Workdir::new();
     dir.save("votes.csv", "station,Akhmetov,Berikova\n1,60,40\n2,50,45\n");
     dir.stdout("init votes.csv --kind president --date 2005-12-04 --id akmola --title akmola --out election");
-    assert!(dir.stdout("certify election --out out").starts_with("Election of the President, 4 December 2005\n"));
+    assert!(dir.stdout("certify election --out out").starts_like("@kind-president(), 4 December 2005\n"));
     dir.stdout("init votes.csv --rule plurality --seats 1 --date 2024-06-09 --out own");
     assert!(dir.stdout("certify own --out own-out").starts_with("Election, 9 June 2024\n"));
 }
@@ -139,19 +146,24 @@ fn identifier_title_is_replaced_by_office() {
 fn assumption_is_shown_until_removed() {
     let dir = Workdir::new();
     dir.save("votes.csv", "Polling place,Ann Alder,Ben Birch\nTown hall,0,950\nSchool,1240,1130\nLibrary,1402,777\n");
-    let assumed = "Percentages are of the valid ballots";
+    let assumed = "@parameter-base() @rule-base-valid()";
     for text in dir.render("votes.csv --rule majority --date 2024-06-09") {
-        assert!(text.contains(assumed), "{text}");
-        assert!(text.contains("Totals were not checked") || text.contains("add --candidates and --expect"), "{text}");
+        assert!(text.contains_like(assumed), "{text}");
+        assert!(
+            text.contains_like("@finding-rests-on(ballots=not-reconciled)") || text.contains_like("@checks-add-both()"),
+            "{text}"
+        );
     }
     assert_in_order(&dir.read("out/findings.csv"), &[assumed, "stations-not-stated"]);
-    assert!(dir.read("out/report.html").contains("Доли считаются от действительных"));
+    assert!(dir.read("out/report.html").contains_like("Доли считаются от @ru:rule-base-valid()"));
 
     let toml = dir.read("out-election/election.toml");
     dir.save("out-election/election.toml", format!("stations = 3\n{}", toml.split("[[assumption]]").next().unwrap()));
     let checked = dir.stdout("certify out-election --out checked");
     assert!(
-        !checked.contains("Assumed") && !checked.contains("Found") && checked.contains("All 3 stations are in."),
+        !checked.contains("Assumed")
+            && !checked.contains("Found")
+            && checked.contains_like("@expected-all-in(stations=3)"),
         "{checked}"
     );
 }
@@ -197,5 +209,10 @@ fn rejected_protocol_is_not_called_unreported() {
     let dir = Workdir::new();
     dir.save("votes.csv", "station,Ash,Elm\n1,300,200\n2,150,240\n3,4O,20\n4,,\n");
     let printed = dir.stdout("certify votes.csv --kind president --date 2005-12-04 --provisional --out out");
-    assert!(printed.contains("Station 4 has not reported. The protocol of station 3 has an error"), "{printed}");
+    assert!(
+        printed.contains_like(
+            "@outstanding-stations(places=4, places-plural=one) @outstanding-rejected(places=3, places-plural=one)"
+        ),
+        "{printed}"
+    );
 }

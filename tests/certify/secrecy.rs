@@ -4,6 +4,7 @@ use std::fs;
 
 use saylau::{Election, Input, Kind};
 use saylau_record::digest::sha256;
+use saylau_testing::Like;
 
 use super::Workdir;
 
@@ -32,7 +33,7 @@ impl Workdir {
 fn small_station_is_merged_under_custom_rule() {
     let dir = Workdir::new();
     let printed = dir.save("t.csv", STATIONS).output(&format!("certify t.csv {CLUB} --out o"));
-    assert!(printed.contains("2 stations share rows"), "{printed}");
+    assert!(printed.contains_like("@stations-share-rows(merged=2)"), "{printed}");
     assert_eq!(dir.station_rows("o"), ["Legal+Sales", "Stores"]);
     assert!(!dir.publishes("o", &sha256(STATIONS.as_bytes())));
     dir.stdout("verify o --inputs o-election");
@@ -49,12 +50,14 @@ fn library_and_page_merge_small_station() {
     assert!(is_merged(&election));
     let unmerged = election.option("no-merge-small", true);
     assert!(!is_merged(&unmerged));
-    assert!(unmerged.option("merge-small", true).certify().unwrap_err().to_string().contains("contradict"));
+    assert!(
+        unmerged.option("merge-small", true).certify().unwrap_err().to_string().contains_like("@options-contradict()")
+    );
 
     let dir = Workdir::new();
     dir.save("t.csv", STATIONS).stdout(&format!("tally t.csv {CLUB} --page merged.html"));
     dir.stdout(&format!("tally t.csv {CLUB} --page open.html --no-merge-small"));
-    assert!(dir.read("open.html").contains("The row has 1 ballot"));
+    assert!(dir.read("open.html").contains_like("@finding-few-ballots(ballots=1, ballots-plural=one)"));
     assert!(!dir.read("merged.html").contains("The row has 1 ballot"));
     assert_ne!(dir.read("merged.html"), dir.read("open.html"));
 }
@@ -92,7 +95,7 @@ fn small_region_merges_with_next_smallest() {
     dir.stdout("verify o --inputs o-election");
     dir.stdout("export o --out export");
     for document in [dir.read("o/report.html"), dir.protocol_text("o")] {
-        assert!(document.contains("are pooled with others"));
+        assert!(document.contains_like("@regions-pooled()"));
     }
 }
 
@@ -100,13 +103,13 @@ fn small_region_merges_with_next_smallest() {
 fn diff_compares_merged_stations_by_their_sum() {
     let dir = Workdir::new();
     dir.save("t.csv", STATIONS).stdout(&format!("certify t.csv {CLUB} --out o"));
-    assert!(dir.stdout("diff o t.csv").contains("Stations that agree: 3 of 3"));
+    assert!(dir.stdout("diff o t.csv").contains_like("@observed-agree(agreeing=3, stations=3)"));
     for (table, expected) in [
         (STATIONS.replace("9,5", "9,2"), "Elm: 5 → 2"),
-        (STATIONS.replace("Legal,1,0\n", ""), "Not compared (1): Sales. The result has only the sum"),
+        (STATIONS.replace("Legal,1,0\n", ""), "@observed-merged-stations(all=1, list=Sales)"),
     ] {
         let run = dir.save("observed.csv", table).run("diff o observed.csv", &[]);
-        assert!(run.code == Some(1) && run.stdout.contains(expected), "{}{}", run.stdout, run.stderr);
+        assert!(run.code == Some(1) && run.stdout.contains_like(expected), "{}{}", run.stdout, run.stderr);
     }
 }
 
@@ -128,7 +131,7 @@ fn correction_of_merged_station_is_named_without_figures() {
     // The earlier sums differ from the final 14 and 12 only by the published correction.
     assert_eq!(corrections.before.sums[0].constituencies.values().next().unwrap().votes, [12, 12]);
     let protocol = dir.protocol_text("p");
-    assert!(protocol.contains("Misread") && protocol.contains("listed without their figures"), "{protocol}");
+    assert!(protocol.contains("Misread") && protocol.contains_like("@corrections-withheld()"), "{protocol}");
     dir.stdout("verify p --inputs o-election --former o");
     dir.stdout("verify o --inputs o-election");
 
@@ -157,8 +160,8 @@ fn acts_of_lower_commissions_survive_merging() {
     assert_eq!(parts.acceptances[0].finding.values.keys().collect::<Vec<_>>(), ["merged_row"]);
     assert_eq!(parts.figures, []);
     let protocol = dir.protocol_text("o");
-    for text in ["Misread", "Recount", "Accepted by lower commissions", "Checked", "its figures are withheld"] {
-        assert!(protocol.contains(text), "{text}: {protocol}");
+    for text in ["Misread", "Recount", "@section-accepted-below()", "Checked", "@figures-withheld()"] {
+        assert!(protocol.contains_like(text), "{text}: {protocol}");
     }
     dir.stdout("verify o --inputs o-election");
 }

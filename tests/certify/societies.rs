@@ -1,5 +1,7 @@
 //! Tests the files of tellers in societies and schools. The expected values were counted by hand.
 
+use saylau_testing::Like;
+
 use super::{Workdir, numbered, outcome};
 
 const ONE_SEAT: &str = "a.csv --rule plurality --seats 1 --date 2025-05-01";
@@ -73,7 +75,8 @@ fn ballot_count_is_not_silently_elected() {
         let text = format!("{people}{line},29\n");
         let run = with_table(&text).run(&format!("certify {TWO_SEATS} --out out"), &[]);
         assert!(
-            run.stdout.starts_with("Ann Ash and Cy Oak") || run.stderr.contains(&format!("Is “{line}” a candidate?")),
+            run.stdout.starts_with("Ann Ash and Cy Oak")
+                || run.stderr.contains_like(&format!("@ask-name-candidate(name={line})")),
             "{}",
             run.output()
         );
@@ -85,7 +88,9 @@ fn ballot_count_is_not_silently_elected() {
         ("Envelopes opened", format!("Envelopes opened,29\n{surnames}")),
     ] {
         let text = format!("Candidate,Votes\n{rows}");
-        assert!(with_table(&text).certify_error(TWO_SEATS, 2).contains(&format!("Is “{line}” a candidate?")));
+        assert!(
+            with_table(&text).certify_error(TWO_SEATS, 2).contains_like(&format!("@ask-name-candidate(name={line})"))
+        );
         assert_elects_ash_and_oak(&text, &[&format!("--skip=Candidate={line}")]);
     }
     assert!(!with_table(people).stdout(&format!("certify {TWO_SEATS} --out o")).contains("warning"));
@@ -128,7 +133,11 @@ fn classes_with_kazakh_letters_are_separate() {
 #[test]
 fn non_vote_column_can_be_skipped() {
     let answers = form("Your staircase,Who?", &[("Left,Ash", 6), ("Right,Ash", 3), ("Right,Elm", 2), ("Left,Elm", 2)]);
-    assert!(with_table(&answers).stdout(&format!("certify {ONE_SEAT} --out o")).contains("Ash is elected"));
+    assert!(
+        with_table(&answers)
+            .stdout(&format!("certify {ONE_SEAT} --out o"))
+            .contains_like("@headline-office(options=Ash, options-plural=one)")
+    );
     let marks = numbered("ballot,Late,Ash,Elm", &[("x,x,", 1), (",x,", 8), (",,x", 4)]);
     let listed = format!("{ONE_SEAT} --candidates Ash,Elm");
     assert!(with_table(&marks).certify_error(&listed, 2).contains("none=Late"));
@@ -160,7 +169,7 @@ fn votes_exceeding_valid_ballots_block_certification() {
 fn doubtful_protocol_row_is_a_question_even_if_it_loses() {
     let text = "Число выборщиков;37\nОсталось невыданных;10\nAnn Ash;15\nBo Elm;11\nНедействительных бюллетеней;1\n";
     let output = with_table(text).certify_error(ONE_SEAT, 2);
-    assert!(output.contains("Is “Осталось невыданных” a candidate?"), "{output}");
+    assert!(output.contains_like("@ask-name-candidate(name=Осталось невыданных)"), "{output}");
 }
 
 #[test]
@@ -169,11 +178,7 @@ fn multiple_votes_allow_any_feasible_control_figure() {
     let dir = with_table("Candidate,Votes\nAsh,21\nElm,10\nOak,16\nYew,3\nSpoilt,2\n");
     for (ballots, code) in [(26, 3), (27, 0), (30, 0), (52, 0), (53, 3)] {
         let run = dir.run(&format!("certify {TWO_SEATS} --expect ballots={ballots} --out o{ballots}"), &[]);
-        assert_eq!(
-            (run.code, run.stdout.contains("add --candidates and --expect")),
-            (Some(code), code == 0),
-            "{ballots}"
-        );
+        assert_eq!((run.code, run.stdout.contains_like("@checks-add-both()")), (Some(code), code == 0), "{ballots}");
     }
 }
 

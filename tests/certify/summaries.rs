@@ -1,5 +1,7 @@
 //! Tests that the terminal, the report and the protocol state the outcome first, once, and accurately.
 
+use saylau_testing::{Like, assert_like};
+
 use super::{Workdir, numbered};
 
 const PRESIDENT: &str = "certify president/ballots.csv --kind president --date 1999-01-10 --second-round president/second.csv --second-date 1999-01-24 --out out";
@@ -25,7 +27,7 @@ fn output_lines(dir: &Workdir, line: &str) -> Vec<String> {
 #[track_caller]
 fn assert_once(lines: &[String], wanted: &[&str]) {
     let places = wanted.iter().map(|start| {
-        let found: Vec<usize> = (0..lines.len()).filter(|at| lines[*at].starts_with(start)).collect();
+        let found: Vec<usize> = (0..lines.len()).filter(|at| lines[*at].starts_like(start)).collect();
         assert_eq!(found.len(), 1, "{start}\n{}", lines.join("\n"));
         found[0]
     });
@@ -43,26 +45,26 @@ fn two_round_summary_fits_screen_with_turnout() {
     let dir = with_example("president");
     let lines = output_lines(&dir, &format!("{PRESIDENT} --voters 800"));
     let wanted = [
-        "Read president/ballots.csv, president/second.csv: 500 ballots from 4 polling stations, and 460 ballots in",
-        "Berikova is elected President.",
+        "Read president/ballots.csv, president/second.csv: @read-runoff(counted=@read-stations(counted=500 ballots, places=4), runoff=460 ballots)",
+        "@headline-president(option=Berikova)",
         "Berikova 239 52.76% 177 35.40%",
         "Valiev 86 17.20%",
         "Spoilt 7 9 1.80%",
         "Ballots 460 500",
         "Turnout 57.50% 62.50%",
-        "A first-round win needed 251 votes (more than 50% of all ballots).",
-        "Runoff percentages are of 453 valid votes.",
-        "Law Constitution as amended in 1998, Art. 41(4)",
-        "Checks No problems found. To check names and totals too, add --candidates and --expect.",
-        "Report out/report.html (not signed yet)",
+        "@text-first-round-needed(least=251, bar=@bar-of-ballots(bar=@bar-more-than(bar=50%)))",
+        "@text-runoff-base(base=453)",
+        "Law @act-amended-1998(), Art. 41(4)",
+        "Checks @checks-passed() @checks-add-both()",
+        "Report out/report.html (@report-unsigned())",
         "Inputs out-election/",
         "SHA-256 ",
     ];
     assert_once(&lines, &wanted);
     assert!(lines.len() <= 25, "{lines:#?}");
-    assert_eq!(output_lines(&dir, &format!("{PRESIDENT} -q")), ["Berikova is elected President."]);
+    assert_like(output_lines(&dir, &format!("{PRESIDENT} -q")).join("\n"), "@headline-president(option=Berikova)");
     let verified = output_lines(&dir, "verify out --inputs out-election");
-    assert!(verified[0].starts_with("The result is verified") && verified.len() <= 6, "{verified:#?}");
+    assert!(verified[0].starts_like("@verdict-passed()") && verified.len() <= 6, "{verified:#?}");
 }
 
 #[test]
@@ -70,20 +72,27 @@ fn partial_majilis_is_not_called_complete() {
     let dir = with_example("majilis");
     let lines = output_lines(&dir, MAJILIS);
     let wanted = [
-        "12 deputies are elected.",
-        "Constituency 2 goes to a runoff.",
-        "The files cover only 3 of 67 constituencies.",
+        "@headline-deputies-elected(seats=12)",
+        "@stand-runoffs-in(places=Constituency 2, places-plural=one)",
+        "@finding-constituencies-not-all(found=3, all=67, places=constituencies)",
         "Labour Union 42 7.00% 1 seat",
-        "Green Steppe 41 6.83% 1 vote short",
-        "The threshold is 42 votes (7% of all ballots).",
+        "Green Steppe 41 6.83% @mark-short(votes=1, votes-plural=one)",
+        "@needed-by-lists(least=42, bar=@bar-of-ballots(bar=7%)).",
         "Constituency 2 200 4 Runoff: Omarova 88, Petrenko 71 (101 needed)",
-        "A win needs more than 50% of all ballots.",
-        "Saylau does not have the full wording of the Law on Elections of that day.",
+        "@text-each-needed(bar=@bar-of-ballots(bar=@bar-more-than(bar=50%)))",
+        "@finding-law-not-available()",
     ];
     assert_once(&lines, &wanted);
     assert!(lines.len() <= 30, "{lines:#?}");
     let both = output_lines(&dir, &format!("{MAJILIS} -q --second-round majilis/second.csv --second-date 1999-10-24"));
-    assert_eq!(both, ["13 deputies are elected.", "The files cover only 3 of 67 constituencies."]);
+    assert_like(
+        both.join("\n"),
+        [
+            "@headline-deputies-elected(seats=13)",
+            "@finding-constituencies-not-all(found=3, all=67, places=constituencies)",
+        ]
+        .join("\n"),
+    );
 }
 
 #[test]
@@ -91,16 +100,16 @@ fn senate_shows_row_and_steps_per_region() {
     let dir = with_example("senate");
     let lines = output_lines(&dir, SENATE);
     let wanted = [
-        "Abenov is elected senator for Akmola.",
-        "Akmola 150 120 1 80.00% Abenov is elected with 74 votes (61 needed)",
-        "Aktobe 200 100 0 50.00% No quorum (101 needed)",
+        "@headline-senator(option=Abenov, region=Akmola)",
+        "Akmola 150 120 1 80.00% @text-elected(option=Abenov, votes=74) (61 needed)",
+        "Aktobe 200 100 0 50.00% @text-no-quorum() (101 needed)",
         "Atyrau 110 90 0 81.82% Runoff: Bekova 41, Ermekov 33 (46 needed)",
     ];
     assert_once(&lines, &wanted);
     assert!(lines.len() <= 25, "{lines:#?}");
     let steps = output_lines(&dir, &format!("{SENATE} --steps"));
-    assert_once(&steps, &["74 × 2 = 148 > 120", "100 × 2 = 200 = 200", "41 × 2 = 82 < 90", "How close"]);
-    assert!(!steps.concat().contains("threshold"), "a majority is no threshold: {steps:#?}");
+    assert_once(&steps, &["74 × 2 = 148 > 120", "100 × 2 = 200 = 200", "41 × 2 = 82 < 90", "@section-close()"]);
+    assert!(!steps.concat().contains("threshold"), "a majority is not a threshold: {steps:#?}");
 }
 
 #[test]
@@ -108,7 +117,7 @@ fn quiet_still_reports_provisional_count() {
     let dir = Workdir::new();
     dir.save("a.csv", numbered("ballot,choice", &[("Ann", 2), ("Ben", 2)]));
     let lines = output_lines(&dir, &format!("certify a.csv --rule plurality --seats 1 {OWN_RULE} --provisional -q"));
-    assert_eq!(lines, ["Ann and Ben are tied, with 2 votes each.", "Not decided."]);
+    assert_like(lines.join("\n"), "@outcome-tied(options=Ann and Ben, votes=2)\n@state-open().");
 }
 
 #[test]
@@ -117,12 +126,12 @@ fn lot_is_reported_and_tie_hint_needs_no_toml() {
     dir.save("a.csv", numbered("ballot,choice", &[("Ann", 2), ("Ben", 2)]));
     let refused = dir.certify_error("a.csv --rule plurality --seats 1 --date 2024-06-09", 3);
     assert!(
-        refused.starts_with("Ann and Ben are tied, with 2 votes each.\n") && !refused.contains("toml"),
+        refused.starts_like("@outcome-tied(options=Ann and Ben, votes=2)\n") && !refused.contains("toml"),
         "{refused}"
     );
     let lines = output_lines(&dir, &format!("certify a.csv --rule plurality --seats 1 {OWN_RULE} --lot Ben -q"));
-    assert_eq!(lines, ["Ben is elected by lot."]);
-    assert!(page(&dir).contains("<h1><span>Ben is elected by lot.</span>"));
+    assert_like(lines.join("\n"), "@headline-elected-by-lot(option=Ben)");
+    assert!(page(&dir).contains_like("<h1><span>@headline-elected-by-lot(option=Ben)</span>"));
 }
 
 #[test]
@@ -131,10 +140,10 @@ fn indirectly_decisive_lot_is_reported() {
     let rows = [("Ann,Ben", 4), ("Ben,Ann", 3), ("Cy,Ben", 3)];
     dir.save("a.csv", numbered("ballot,Rank 1,Rank 2", &rows));
     let lines = output_lines(&dir, &format!("certify a.csv --rule instant-runoff {OWN_RULE} --lot Cy -q"));
-    assert_eq!(lines, ["Ben is elected.", "A lot settled the tie between Ben and Cy."]);
+    assert_like(lines.join("\n"), "@headline-elected(option=Ben)\n@stand-lot(options=Ben and Cy)");
     dir.save("a.csv", numbered("ballot,Rank 1,Rank 2", &[("Ann,Ben", 3), ("Ben,Ann", 3)]));
     let lines = output_lines(&dir, "certify a.csv --rule instant-runoff --date 2024-06-09 --out two --lot Ben -q");
-    assert_eq!(lines, ["Ben is elected by lot."]);
+    assert_like(lines.join("\n"), "@headline-elected-by-lot(option=Ben)");
 }
 
 #[test]
@@ -143,7 +152,10 @@ fn yes_is_not_called_elected() {
     dir.save("a.csv", "Chair,Budget\nAnn,Yes\nAnn,Yes\nBob,No\n");
     let lines =
         output_lines(&dir, &format!("certify a.csv --rule plurality --seats 1 {OWN_RULE} --column choice=1,2 --steps"));
-    assert_once(&lines, &["Chair: Ann is elected. The answer to “Budget” is “Yes”."]);
+    assert_once(
+        &lines,
+        &["@headline-office(title=Chair, options=Ann, options-plural=one) @headline-answer(title=Budget, option=Yes)"],
+    );
     for text in [lines.join("\n"), page(&dir)] {
         assert!(
             !text.contains("Yes is elected") && !text.contains("elected No") && !text.contains("stations."),
@@ -157,7 +169,15 @@ fn questions_are_listed_below_headline() {
     let dir = Workdir::new();
     dir.save("a.csv", "Budget,Statute\nYes,No\nYes,No\nNo,Yes\n");
     let lines = output_lines(&dir, &format!("certify a.csv --column choice=1-2 --rule question {OWN_RULE} -q"));
-    assert_eq!(lines, ["Adopted: 1 of 2 questions.", "“Budget” is adopted.", "“Statute” is not adopted."]);
+    assert_like(
+        lines.join("\n"),
+        [
+            "@headline-questions(adopted=1, all=2)",
+            "@headline-question-adopted(title=Budget)",
+            "@headline-question-not-adopted(title=Statute)",
+        ]
+        .join("\n"),
+    );
 }
 
 #[test]
@@ -195,7 +215,7 @@ fn ranked_shares_are_first_preferences() {
     let (bars, _) = english.split_once("</table>").unwrap();
     let shares: Vec<&str> = bars.split("number share\">").skip(1).filter_map(|rest| rest.split('<').next()).collect();
     assert_eq!(shares, ["35.00%", "45.00%", "20.00%"]);
-    assert!(bars.contains("elected in round 2 with 11 votes"), "{bars}");
+    assert!(bars.contains_like("@ranked-mark-elected(round=2, votes=11)"), "{bars}");
     dir.stdout("protocol out --lang en");
     let protocol = dir.read("out-protocol.html");
     assert!(!protocol.contains("Office") && !protocol.contains("Transferred"), "{protocol}");
@@ -211,14 +231,14 @@ fn protocol_contains_only_signable_content() {
         "Voters on the lists",
         "57.50%",
         "<b>239</b>",
-        "Berikova is elected President.",
-        "Signatures of the commission",
+        "@headline-president(option=Berikova)",
+        "@protocol-signatures()",
     ];
     assert!(parts.map(|part| protocol.find(part).expect(part)).is_sorted());
-    let last = protocol.split("<section").find(|section| section.contains(parts[4])).unwrap();
-    assert!(last.contains(parts[3]), "the signatures stand with the decision");
-    for unfit in ["not signed", "the record is valid", "without a mark"] {
-        assert!(!protocol.contains(unfit), "{unfit}");
+    let last = protocol.split("<section").find(|section| section.contains_like(parts[4])).unwrap();
+    assert!(last.contains_like(parts[3]), "the signatures stand with the decision");
+    for unfit in ["not signed", "the record is valid", "@account-blank()"] {
+        assert!(!protocol.contains_like(unfit), "{unfit}");
     }
 }
 
@@ -243,7 +263,7 @@ fn one_problem_gives_one_leading_message() {
     let dir = Workdir::new();
     dir.save("a.csv", "candidate,votes\nAsh,50\nElm,5O\n");
     let refused = dir.run("certify a.csv --kind president --date 1999-01-10", &[]).stderr;
-    assert!(refused.starts_with("error[votes-not-a-number]: 5O is not a whole number.\n"), "{refused}");
+    assert!(refused.starts_like("error[votes-not-a-number]: @finding-votes-not-a-number(cell=5O)\n"), "{refused}");
     assert!(!refused.contains("Line 3"), "{refused}");
     let counted = dir.output("tally a.csv --kind president --law 1998");
     assert!(counted.matches("error[").count() == 1 && counted.contains("Found 1 error."), "{counted}");

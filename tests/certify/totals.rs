@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::fmt::Write;
 
+use saylau_testing::{Like, stride};
+
 use super::{Workdir, outcome};
-use crate::program::stride;
 
 const REGIONS: [&str; 3] = ["Akmola", "Aktobe", "Atyrau"];
 const PEOPLE: [&str; 9] = ["Abenov", "Bekova", "Chen", "Dauletov", "Esenova", "Fomin", "Galiev", "Hasenova", "Iskakov"];
@@ -150,7 +151,8 @@ fn official_2004_totals_give_official_seats() {
     assert_eq!((kind.as_str(), seats), ("seats", official.into()));
     let findings = dir.read("out/findings.csv");
     assert!(
-        findings.contains("Only the vote for the party lists") && findings.contains("invalid ballots"),
+        findings.contains("Only the vote for the party lists")
+            && findings.contains_like("@no-invalid-ballots-stated()"),
         "{findings}"
     );
 }
@@ -160,7 +162,7 @@ fn table_can_hold_both_rounds_but_lists_are_not_constituency() {
     let runoff = outcome(&[("Ash", 48), ("Elm", 52)], "elected", &["Elm"]);
     let table = "round,candidate,votes\n1,Ash,45\n1,Elm,35\n1,Fir,20\n2,Ash,48\n2,Elm,52\n";
     let (dir, line) = (Workdir::new(), "a.csv --kind president --date 2005-12-04");
-    assert!(dir.save("a.csv", table).certify_error(line, 2).contains("--second-date"));
+    assert!(dir.save("a.csv", table).certify_error(line, 2).contains_like("@runoff-date-missing()"));
     assert!(dir.certify(line, &["--second-date=2005-12-18"]).contains(&runoff), "{table}");
     let dir = Workdir::new();
     dir.save(
@@ -168,7 +170,8 @@ fn table_can_hold_both_rounds_but_lists_are_not_constituency() {
         "constituency,name,votes\n1,Ash,70\n1,Elm,30\n2,Fir,25\n2,Oak,75\nParty lists,Altyn,140\nParty lists,Dala,60\n",
     );
     assert!(
-        dir.certify_error("a.csv --kind majilis --date 2004-09-19", 2).contains("Is “Party lists” a constituency?")
+        dir.certify_error("a.csv --kind majilis --date 2004-09-19", 2)
+            .contains_like("@ask-cell-constituency(cell=@title-party-lists())")
     );
 }
 
@@ -196,18 +199,18 @@ fn impossible_figures_are_rejected() {
     let regions = "region,candidate,votes\nAkmola,Ash,70\nAkmola,Elm,30\nAktobe,Ash,20\nAktobe,Elm,45\n";
     let lists = "region,party,votes\nAkmola,Altyn,70\nAkmola,Dala,30\nAktobe,Altyn,20\nAktobe,Dala,45\n";
     for (first, second, line, expected) in [
-        (regions, "", format!("{president} --voters 100"), "165 ballots but only 100 voters"),
+        (regions, "", format!("{president} --voters 100"), "@ballots-exceed-voters(ballots=165, voters=100)"),
         (
             regions,
             "region,voters\nAkmola,90\nAktobe,900\n",
             format!("{president} --voters b.csv"),
-            "“Akmola” has 100 ballots and 90 voters",
+            "@place-ballots-and-voters(place=“Akmola”, ballots=100, voters=90)",
         ),
         (
             regions,
             "region,voters\nAkmola,190\nAktobe,90\nAtyrau,80\n",
             format!("{president} --voters b.csv"),
-            "no ballots for “Atyrau”",
+            "@voters-without-ballots(names=“Atyrau”)",
         ),
         (
             "candidate,votes\nAsh,45\nElm,35\nFir,20\n",
@@ -224,11 +227,11 @@ fn impossible_figures_are_rejected() {
         ),
         (lists, "", "--kind maslikhat --date 2023-03-19 --only region=Akmola".to_owned(), "--seats"),
         ("name,votes\nAltyn,70\nDala,30\n", "", "--kind majilis --date 2004-09-19".to_owned(), "[lists-or-people]"),
-        (regions, "", "--kind senate --date 2005-08-19 --seats 2".to_owned(), "does not use --seats"),
+        (regions, "", "--kind senate --date 2005-08-19 --seats 2".to_owned(), "@option-unused-by-rule(option=--seats)"),
     ] {
         let dir = Workdir::new();
         let refusal = dir.save("a.csv", first).save("b.csv", second).certify_error(&format!("a.csv {line}"), 2);
-        assert!(refusal.contains(expected), "{line}: {refusal}");
+        assert!(refusal.contains_like(expected), "{line}: {refusal}");
     }
     let dir = Workdir::new();
     dir.save("a.csv", lists);

@@ -1,5 +1,6 @@
 //! Tests that a decision has a date and an author only if they were stated.
 
+use saylau_testing::Like;
 use serde_json::{Value, json};
 
 use super::Workdir;
@@ -21,8 +22,12 @@ fn lot_after_recount_is_not_dated_on_voting_day() {
     });
     assert_eq!(record(&dir)["decisions"], json!([expected]));
     let report = dir.read("out/report.html");
-    for sentence in ["Lot drawn: Elm.", "По жребию: Elm.", "Жеребе бойынша: Elm."] {
-        assert!(report.contains(sentence), "{sentence}");
+    for sentence in [
+        "@step-decided-by-lot(chosen=Elm, date-any=no)",
+        "@ru:step-decided-by-lot(chosen=Elm, date-any=no)",
+        "@kk:step-decided-by-lot(chosen=Elm, date-any=no)",
+    ] {
+        assert!(report.contains_like(sentence), "{sentence}");
     }
     dir.stdout("verify out --inputs first-election");
 }
@@ -34,7 +39,11 @@ fn stated_date_and_author_are_recorded() {
     dir.stdout(&format!("certify {CLUB} --ruling Ash --decided-on 2024-06-12 --decided-by Court --out out"));
     let decision = &record(&dir)["decisions"][0];
     assert_eq!([&decision["date"], &decision["author"]["en"]], ["2024-06-12", "Court"]);
-    assert!(dir.read("out/report.html").replace('\u{a0}', " ").contains("Ruling of 12 June 2024: Ash."));
+    assert!(
+        dir.read("out/report.html")
+            .replace('\u{a0}', " ")
+            .contains_like("@step-decided-by-ruling(date=12 June 2024, chosen=Ash)")
+    );
 }
 
 #[test]
@@ -53,5 +62,5 @@ fn undated_lot_lapses_without_a_date() {
     dir.save("a.csv", "station,Ash,Elm\n1,50,60\n2,70,60\n").stdout(&format!("certify {CLUB} --lot Elm --out out"));
     dir.save("recount.csv", "date,author,reason,station,figure,old,new\n2024-06-21,Chair,Recount,1,Elm,60,58\n");
     dir.stdout("certify out-election --corrections recount.csv --out out");
-    assert!(dir.read("out/findings.csv").contains("The lot (Ash, Elm), which fell to Elm, no longer applies"));
+    assert!(dir.read("out/findings.csv").contains_like("@lot-obsolete(among=Ash, Elm, chosen=Elm)"));
 }

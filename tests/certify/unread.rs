@@ -2,6 +2,7 @@
 //! detected.
 
 use saylau::{Election, Input};
+use saylau_testing::Like;
 
 use super::Workdir;
 
@@ -24,7 +25,7 @@ fn unread_votes_stop_the_count() {
         let dir = certified();
         dir.save(&format!("o-election/{name}"), table).save("members.csv", "name,role\nAnn,chair\n");
         for options in ["", "--provisional", "--commission members.csv"] {
-            dir.assert_stops(&format!("o-election {options}"), 2, &format!("does not count: {name}"));
+            dir.assert_stops(&format!("o-election {options}"), 2, &format!("@uncounted-files(names={name})"));
         }
         assert_eq!(dir.run("tally o-election", &[]).code, Some(2));
         let error = Election::stored(Input::path(dir.path().join("o-election"))).certify().unwrap_err();
@@ -39,9 +40,9 @@ fn unread_votes_can_be_counted_or_ignored() {
     let dir = certified();
     let toml = dir.save("o-election/late.csv", "station,Ash,Elm\n3,10,400\n").read("o-election/election.toml");
     dir.save("o-election/election.toml", format!("ignore = [\"late.csv\"]\n{toml}"));
-    assert!(dir.stdout("certify o-election --out ignored").contains("Ash is elected"));
+    assert!(dir.stdout("certify o-election --out ignored").contains_like("@headline-president(option=Ash)"));
     dir.save("o-election/election.toml", toml.replace("\"south.csv\"", "\"south.csv\", \"late.csv\""));
-    assert!(dir.stdout("certify o-election --out counted").contains("Elm is elected"));
+    assert!(dir.stdout("certify o-election --out counted").contains_like("@headline-president(option=Elm)"));
 }
 
 #[test]
@@ -77,8 +78,8 @@ fn tally_follows_election_toml() {
     let dir = Workdir::new();
     dir.save("b.csv", super::numbered("ballot,choice", &[("Ash", 3), ("Elm", 2), ("Birch", 2)]));
     dir.stdout("init b.csv --rule plurality --seats 1 --date 2024-06-09 --same Birch=Elm --out e");
-    assert!(dir.stdout("tally e").contains("Elm is elected"));
+    assert!(dir.stdout("tally e").contains_like("@headline-elected(option=Elm)"));
     assert!(dir.stdout("tally e --format csv").contains(",Elm,4\n"));
     let run = dir.run("tally e --rule majority", &[]);
-    assert!(run.code == Some(2) && run.stderr.contains("is an election folder"), "{}", run.stderr);
+    assert!(run.code == Some(2) && run.stderr.contains_like("@folder-with-options()"), "{}", run.stderr);
 }

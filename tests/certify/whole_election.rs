@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use saylau_testing::Like;
+
 use super::{Workdir, numbered, outcome};
 use crate::program::{Run, fixtures};
 
@@ -24,7 +26,7 @@ impl Workdir {
 #[track_caller]
 fn assert_exit(run: &Run, code: i32, expected: &str) {
     let all = run.output();
-    assert!(run.code == Some(code) && all.contains(expected), "{:?}: {all}", run.code);
+    assert!(run.code == Some(code) && all.contains_like(expected), "{:?}: {all}", run.code);
 }
 
 #[test]
@@ -41,9 +43,9 @@ fn tie_correction_and_runoff_lead_to_signed_result() {
         numbered("ballot,station,choice", &[("11,Ash", 30), ("11,Fir", 22), ("12,Ash", 18), ("12,Fir", 30)]),
     );
     let tie = dir.run(&format!("certify a.csv {PRESIDENT} --commission members.csv"), &[]);
-    assert_exit(&tie, 3, "Draw a lot for who goes to the runoff: Elm; Fir.");
+    assert_exit(&tie, 3, "@draw-lot-runoff(names=Elm; Fir)");
     let drawn = dir.follow(&tie, &[("NAME", "Fir")], &["--decided-on", "2005-12-06"]);
-    assert_exit(&drawn, 0, "Ash and Fir go to a runoff.\nA lot settled the tie between Elm and Fir.");
+    assert_exit(&drawn, 0, "@headline-runoff(options=Ash and Fir)\n@stand-lot(options=Elm and Fir)");
     dir.save(
         "c.csv",
         "date,author,reason,contest,station,figure,old,new\n2005-12-07,Commission,recount,contest,11,Ash,25,27\n",
@@ -51,11 +53,15 @@ fn tie_correction_and_runoff_lead_to_signed_result() {
     let corrected = dir.run("certify a-election --corrections c.csv", &[]);
     assert_exit(&corrected, 0, "Ash 42 ");
     let before = dir.read("a-election/election.toml");
-    assert_exit(&dir.follow(&corrected, &[("FILE", "a.csv"), ("DAY", "2005-12-18")], &[]), 2, "not from this runoff");
+    assert_exit(
+        &dir.follow(&corrected, &[("FILE", "a.csv"), ("DAY", "2005-12-18")], &[]),
+        2,
+        "@hint-wrong-runoff-files()",
+    );
     assert_eq!(dir.read("a-election/election.toml"), before);
     for signed in [&[][..], &["--key", "chair"]] {
         let runoff = dir.follow(&corrected, &[("FILE", "b.csv"), ("DAY", "2005-12-18")], signed);
-        assert_exit(&runoff, 0, "Fir is elected President");
+        assert_exit(&runoff, 0, "@headline-president(option=Fir)");
     }
     dir.stdout("verify a-result-runoff --inputs a-election --commission members.csv --require-signatures");
     let record = dir.read("a-result-runoff/record.json");
@@ -71,9 +77,9 @@ fn folder_accepts_partial_runoff_and_rejects_other_election() {
     dir.save("a.csv", "constituency,candidate,votes\n7,Ash,45\n7,Elm,35\n7,Fir,20\n8,Oak,70\n8,Yew,30\n");
     dir.save("b.csv", "candidate,votes\nAsh,48\nElm,52\n").save("c.csv", "candidate,votes\nAsh,58\nElm,52\n");
     let first = dir.run("certify a.csv --kind majilis --date 2004-09-19", &[]);
-    assert_exit(&dir.follow(&first, &[("FILE", "b.csv"), ("DAY", "2004-10-03")], &[]), 0, "Elm is elected");
-    assert_exit(&dir.follow(&first, &[("FILE", "c.csv"), ("DAY", "2004-10-03")], &[]), 2, "may already be counted");
-    assert_exit(&dir.run("certify a-election --kind president", &[]), 2, "is an election folder");
+    assert_exit(&dir.follow(&first, &[("FILE", "b.csv"), ("DAY", "2004-10-03")], &[]), 0, "@text-elected(option=Elm)");
+    assert_exit(&dir.follow(&first, &[("FILE", "c.csv"), ("DAY", "2004-10-03")], &[]), 2, "@ask-already-counted()");
+    assert_exit(&dir.run("certify a-election --kind president", &[]), 2, "@folder-with-options()");
     dir.stdout("verify a-result --inputs a-election");
 }
 
@@ -191,7 +197,7 @@ fn senate_quorum_uses_electors_present() {
     }
     let dir = Workdir::new();
     let unstated = dir.save("a.csv", &totals).run(&format!("certify {line} --voters 40"), &[]);
-    assert_exit(&dir.follow(&unstated, &[("N", "30")], &[]), 0, "Ash is elected");
+    assert_exit(&dir.follow(&unstated, &[("N", "30")], &[]), 0, "@headline-elected(option=Ash)");
 }
 
 #[test]

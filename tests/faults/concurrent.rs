@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Output, Stdio};
 use std::thread;
 
+use saylau_testing::Like;
 use tempfile::TempDir;
 
 use crate::program::{command, fixtures, spawn};
@@ -55,7 +56,7 @@ fn concurrent_certifications_leave_one_complete_result() {
             run_concurrently(&out, &[(one, &election), (other, &election), (one, &election), (other, &election)]);
         for run in &runs {
             let stderr = String::from_utf8_lossy(&run.stderr);
-            let lost_race = run.status.code() == Some(2) && stderr.contains("another run wrote");
+            let lost_race = run.status.code() == Some(2) && stderr.contains_like("@concurrent-write()");
             assert!(run.status.success() || lost_race, "{}: {stderr}", run.status);
         }
         assert!(runs.iter().any(|run| run.status.success()));

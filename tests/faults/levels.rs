@@ -3,6 +3,7 @@
 
 use std::fs;
 
+use saylau_testing::Like;
 use serde_json::Value;
 
 use crate::history::{FAULTS, Rng, Workdir};
@@ -95,8 +96,8 @@ fn protocol_reports_outcome_changes_since_replaced_result() {
             dir.run_ok(&format!("protocol {NATION}{nation} --lang en --out {nation}.html"));
             let protocol = fs::read_to_string(dir.path(&format!("{nation}.html"))).unwrap().replace('\u{a0}', " ");
             let is_changed = before != winner(ash);
-            assert_eq!(protocol.contains(&format!("The outcome has changed. It was: {before} is elected")), is_changed);
-            assert_eq!(protocol.contains("No outcome differs from that of the replaced result."), !is_changed);
+            assert_eq!(protocol.contains_like(format!("@decided-outcome-was(outcome={before} [..])")), is_changed);
+            assert_eq!(protocol.contains_like("@replaced-outcomes-same()"), !is_changed);
             assert!(acts.iter().all(|act| protocol.contains(act)), "seed {seed}: {acts:?}\n{protocol}");
             seen[usize::from(is_changed)] = true;
         }

@@ -5,6 +5,8 @@ use std::io::Read;
 use std::path::Path;
 use std::process::Stdio;
 
+use saylau_testing::Like;
+
 use crate::program::spawn;
 use crate::scenario::{SCENARIOS, Sandbox};
 
@@ -73,7 +75,10 @@ fn files_are_written_if_printing_fails() {
         let mut stderr = Vec::new();
         run.stderr.unwrap().read_to_end(&mut stderr).unwrap();
         let text = String::from_utf8_lossy(&stderr);
-        assert!(status.success() && (text.is_empty() || text.starts_with("This result replaces")), "{status}: {text}");
+        assert!(
+            status.success() && (text.is_empty() || text.starts_like("@result-replaces-outcome()")),
+            "{status}: {text}"
+        );
         sandbox.check_exit(status, &stderr, "stdout is closed");
     }
 }

@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use saylau_testing::Like;
+
 use super::election::{Election, MAJORITY};
 
 const SEATS: [&str; 6] =
@@ -13,7 +15,7 @@ fn stated_ballots_include_blank_and_overvoted() {
         format!("candidate,votes\nFir,40\nYew,52\nOak,0\nOvervotes,2\nUndervotes,4\nBallots Cast,{ballots}\n")
     };
     Election::new(&MAJORITY, &table(120)).assert_stops(&[], "boxes-not-accounted");
-    Election::new(&MAJORITY, &table(98)).assert_outcome(&[], "Yew is elected", "Fir 40, Oak 0, Yew 52");
+    Election::new(&MAJORITY, &table(98)).assert_outcome(&[], "@headline-elected(option=Yew)", "Fir 40, Oak 0, Yew 52");
     let of_votes = "precinct,Fir,Yew,Undervotes,Overvotes,Total Votes\n1,45,50,3,1,95\n2,40,30,2,0,70\n";
     assert_eq!(Election::new(&MAJORITY, of_votes).votes(&[]), "Fir 85, Yew 80");
 }
@@ -33,5 +35,5 @@ fn blank_ballots_exceeding_invalid_are_counted_separately() {
     fs::write(&toml, earlier.iter().fold(text.clone(), |text, line| text.replacen(line, "", 1))).unwrap();
     assert!(election.run("certify o-election --out=p").stderr.contains("more-blank-and-overvoted-than-invalid"));
     fs::write(&toml, text.replacen("revision = 2\n", "revision = 9\n", 1)).unwrap();
-    assert!(election.run("certify o-election --out=p").stderr.contains("version supports revisions 1 to "));
+    assert!(election.run("certify o-election --out=p").stderr.contains_like("@revision-unsupported()"));
 }

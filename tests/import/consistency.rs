@@ -3,9 +3,10 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use saylau_testing::{Like, is_exhaustive, stride};
 use serde_json::Value;
 
-use crate::program::{Run, fixtures, is_exhaustive, saylau, stride};
+use crate::program::{Run, fixtures, saylau};
 
 const RULE: [&str; 3] = ["--date=2024-06-09", "--rule=plurality", "--seats=1"];
 
@@ -190,7 +191,8 @@ fn non_numeric_cell_does_not_disable_other_checks() {
         let run = run_on("t.csv", &text, "tally", &[&RULE[..], &["--column=place=1"]].concat());
         let names_the_row = run.stderr.contains("t.csv:3:") || run.stderr.contains("in line 3");
         assert!(
-            names_the_row && ["Not decided yet", "Nobody is elected yet"].iter().any(|text| run.stdout.contains(text)),
+            names_the_row
+                && ["@headline-open()", "@stand-counting()"].iter().any(|text| run.stdout.contains_like(text)),
             "{cell}: {}{}",
             run.stderr,
             run.stdout
@@ -221,7 +223,7 @@ fn unclosed_quote_offers_no_override() {
     let asked =
         run_on("t.csv", &format!("ballot,station,choice\n{}", (1..=100).map(row).collect::<String>()), "tally", &RULE)
             .stderr;
-    assert!(asked.contains("t.csv:46: This row has an unclosed quotation mark"), "{asked}");
+    assert!(asked.contains_like("t.csv:46: @row-quote-unclosed()"), "{asked}");
     assert!(!asked.contains("--same") && !asked.contains("--invalid"), "{asked}");
 }
 
@@ -232,12 +234,7 @@ fn markup_lines_are_not_ballots() {
         "<Selection>\n<Candidate>\n</Candidate>\n</Selection>\n".repeat(30)
     );
     let run = run_on("count.xml", &text, "tally", &[]);
-    assert!(
-        run.code != Some(0) && run.stderr.contains("The file is XML, HTML or JSON"),
-        "{}{}",
-        run.stderr,
-        run.stdout
-    );
+    assert!(run.code != Some(0) && run.stderr.contains_like("@file-is-markup()"), "{}{}", run.stderr, run.stdout);
 }
 
 #[test]

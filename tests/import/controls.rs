@@ -1,9 +1,9 @@
 //! Tests that control figures detect missing or duplicated data.
 
 use saylau::{Date, Input, Kind, Language};
+use saylau_testing::stride;
 
 use super::election::{Election, PRESIDENT, SENATE, workbook};
-use crate::program::stride;
 
 const NAMES: [&str; 4] = ["Ash", "Elm", "Oak", "invalid"];
 
@@ -81,18 +81,25 @@ fn dropped_duplicated_or_truncated_input_is_never_miscounted() {
 #[test]
 fn mismatch_reports_size_and_place() {
     let election = |table: &str| Election::new(&PRESIDENT, STATIONS).and("--expect=b.csv", table);
-    Election::new(&PRESIDENT, STATIONS).assert_stops(&["--expect=stations=3"], "Stations: 3 expected and 2 counted");
-    Election::new(&PRESIDENT, STATIONS).assert_asks(&["--expect=ballots=1O"], "ballots=N");
-    election("Участок;Бюллетеней\n007;91\n008;77\nИтого;168\n").assert_finds(&[], "Totals were checked");
-    election("station,ballots\n7,91\n").assert_finds(&[], "Only some totals");
-    election("station,ballots\n7,91\n8,77\n9,50\n").assert_stops(&[], "Station 9. Ballots: 50 expected and 0 counted");
-    election("region,invalid\nnorth,1\nsouth,5\n")
-        .assert_stops(&[], "Region South. Invalid ballots: 5 expected and 2 counted, a difference of 3");
+    Election::new(&PRESIDENT, STATIONS).assert_stops(
+        &["--expect=stations=3"],
+        "@finding-control-figure-differs(expected=3, counted=2, figure=stations)",
+    );
+    Election::new(&PRESIDENT, STATIONS).assert_asks(&["--expect=ballots=1O"], "@invalid-expect-option()");
+    election("Участок;Бюллетеней\n007;91\n008;77\nИтого;168\n")
+        .assert_finds(&[], "@finding-rests-on(ballots=reconciled)");
+    election("station,ballots\n7,91\n").assert_finds(&[], "@finding-rests-on(ballots=partly-reconciled)");
+    election("station,ballots\n7,91\n8,77\n9,50\n")
+        .assert_stops(&[], "Station 9. @finding-control-figure-differs(expected=50, counted=0, figure=ballots)");
+    election("region,invalid\nnorth,1\nsouth,5\n").assert_stops(
+        &[],
+        "Region South. @finding-control-figure-differs(expected=5, counted=2, difference=3, figure=invalid)",
+    );
     election("station,ballots\n7,9l\n").assert_asks(&[], "line 2");
-    election("round,ballots\n2,100\n").assert_asks(&[], "a round that is not in the files");
+    election("round,ballots\n2,100\n").assert_asks(&[], "@control-round-missing()");
     Election::new(&SENATE, "region,electors,Ash,Elm,invalid\nAkmola,100,45,14,1\n")
         .and("--expect=b.csv", "region,ballots\nAkmola,60\n")
-        .assert_finds(&[], "Totals were checked");
+        .assert_finds(&[], "@finding-rests-on(ballots=reconciled)");
 }
 
 #[test]
@@ -103,10 +110,10 @@ fn folder_keeps_control_figures_for_both_rounds() {
         "election.toml",
     );
     assert_eq!(election.run("certify folder").code, Some(3));
-    election.assert_prints("certify folder --expect=ballots=168", "Totals were checked");
+    election.assert_prints("certify folder --expect=ballots=168", "@finding-rests-on(ballots=reconciled)");
     election.assert_prints(
         "certify folder --second-round=b.csv --second-date=1999-01-24 --expect=ballots=160",
-        "Totals were checked",
+        "@finding-rests-on(ballots=reconciled)",
     );
 }
 
@@ -117,6 +124,6 @@ fn suggested_command_accepts_all_findings() {
     election.assert_stops(&["--expect=ballots=200"], accepted);
     election.assert_finds(
         &accepted.split(' ').chain(["--expect=ballots=200"]).collect::<Vec<_>>(),
-        "Totals were not checked",
+        "@finding-rests-on(ballots=not-reconciled)",
     );
 }

@@ -5,10 +5,11 @@ use std::path::Path;
 use std::thread;
 
 use saylau::{Date, Election, Input, Kind, Language, Reading};
+use saylau_testing::stride;
 use serde::Deserialize;
 
 use super::election::workbook;
-use crate::program::{fixtures, stride};
+use crate::program::fixtures;
 
 /// At least this many cases are counted, so that stopping on every input does not pass.
 const MIN_COUNTED: usize = 1_000;

@@ -1,5 +1,7 @@
 //! Tests that damaged input blocks certification and reports its file and line.
 
+use saylau_testing::Like;
+
 use super::election::{CLUB, Election, MAJORITY, PRESIDENT, SENATE, rows};
 
 const WIDE: &str =
@@ -66,7 +68,7 @@ fn json_lines_error_reports_its_line() {
     let ballots = [(1, "Ash"), (2, "Ash"), (1, "Elm"), (4, "Elm"), (5, "Ash")].map(ballot).concat();
     let output = Election::new(&MAJORITY, &ballots).certify(&[]).run;
     let output = output.stdout + &output.stderr;
-    assert!(output.contains("a.csv:3") && output.contains("the first time is at a.csv:1."), "{output}");
+    assert!(output.contains("a.csv:3") && output.contains_like("@finding-ballot-repeated(first=a.csv:1)"), "{output}");
 
     let row = |(station, ash)| format!("{{\"station\": {station}, \"Ash\": {ash}, \"Elm\": 3}}\n");
     let totals = [(1, "5"), (2, "7"), (3, "\"x7\""), (4, "6"), (5, "9")].map(row).concat();
@@ -95,8 +97,8 @@ fn imprinted_number_must_be_unique() {
         };
         Election::new(&CLUB, &format!("{head}{}", records.zip(1..).map(row).collect::<String>()))
     };
-    export(&mut (1..=15)).assert_outcome(&[], "Fir is elected", "Fir 9, Yew 6");
-    export(&mut (1..=15).chain(11..=15)).assert_stops(&[], "Ballot 2-1-11 is listed again");
+    export(&mut (1..=15)).assert_outcome(&[], "@headline-elected(option=Fir)", "Fir 9, Yew 6");
+    export(&mut (1..=15).chain(11..=15)).assert_stops(&[], "@finding-ballot-repeated(ballot=2-1-11)");
 }
 
 #[test]

@@ -5,6 +5,7 @@ use std::fs;
 use std::io::{Cursor, Write};
 use std::ops::Range;
 
+use saylau_testing::Like;
 use tempfile::TempDir;
 
 use crate::program::{Run, saylau_in};
@@ -63,7 +64,7 @@ impl Election {
     #[track_caller]
     pub(super) fn assert_prints(&self, command: &str, text: &str) -> String {
         let run = self.run(command);
-        assert!(run.code == Some(0) && run.output().contains(text), "{command}\n{}", run.output());
+        assert!(run.code == Some(0) && run.output().contains_like(text), "{command}\n{}", run.output());
         run.output()
     }
 
@@ -112,14 +113,14 @@ impl Election {
     pub(super) fn assert_finds(&self, more: &[&str], text: &str) {
         let Certified { run, findings, .. } = self.certify(more);
         assert_eq!(run.code, Some(0), "{}", run.stderr);
-        assert!(findings.contains(text), "{findings}");
+        assert!(findings.contains_like(text), "{findings}");
     }
 
     /// Asserts that certification stops with `text`.
     #[track_caller]
     pub(super) fn assert_asks(&self, more: &[&str], text: &str) -> String {
         let run = self.certify(more).run;
-        assert!(run.code == Some(2) && run.stderr.contains(text), "{}{}", run.stdout, run.stderr);
+        assert!(run.code == Some(2) && run.stderr.contains_like(text), "{}{}", run.stdout, run.stderr);
         run.stderr
     }
 
@@ -127,7 +128,11 @@ impl Election {
     #[track_caller]
     pub(super) fn assert_stops(&self, more: &[&str], text: &str) {
         let Certified { run, votes, .. } = self.certify(more);
-        assert!(matches!(run.code, Some(2 | 3)) && votes.is_empty() && run.stderr.contains(text), "{}", run.output());
+        assert!(
+            matches!(run.code, Some(2 | 3)) && votes.is_empty() && run.stderr.contains_like(text),
+            "{}",
+            run.output()
+        );
     }
 
     /// Asserts that certification gives this outcome and these votes.
@@ -135,7 +140,7 @@ impl Election {
     pub(super) fn assert_outcome(&self, more: &[&str], outcome: &str, votes: &str) {
         let result = self.certify(more);
         assert!(
-            result.run.code == Some(0) && result.run.output().contains(outcome) && result.votes == votes,
+            result.run.code == Some(0) && result.run.output().contains_like(outcome) && result.votes == votes,
             "{}\n{}",
             result.votes,
             result.run.output()
@@ -157,7 +162,11 @@ impl Election {
     pub(super) fn expect_exit(&self, code: i32, words: &[&str], expected: &[&str]) -> String {
         let run = self.run(&format!("certify --out o {}", words.join(" ")));
         let output = run.output();
-        assert!(run.code == Some(code) && expected.iter().all(|one| output.contains(one)), "{:?}: {output}", run.code);
+        assert!(
+            run.code == Some(code) && expected.iter().all(|one| output.contains_like(one)),
+            "{:?}: {output}",
+            run.code
+        );
         run.stderr + &run.stdout
     }
 

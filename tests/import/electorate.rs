@@ -11,8 +11,7 @@ use saylau_ingest::Digests;
 use saylau_job::Purpose;
 use saylau_tally::finding::Severity;
 use saylau_tally::text::Language;
-
-use crate::program::stride;
+use saylau_testing::stride;
 
 const NAMES: [&str; 3] = ["Ann Ashworth", "Ben Beechcroft", "Cem Colebrook"];
 

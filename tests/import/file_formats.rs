@@ -5,6 +5,7 @@ use std::io::{Cursor, Write};
 use std::path::Path;
 use std::process::Stdio;
 
+use saylau_testing::Like;
 use tempfile::TempDir;
 use zip::write::SimpleFileOptions;
 
@@ -35,7 +36,7 @@ impl Folder {
     #[track_caller]
     fn expect_exit(&self, line: &str, code: i32, text: &str) {
         let run = saylau_in(&self.0, line.split(' '));
-        assert!(run.code == Some(code) && run.output().contains(text), "{:?}: {}", run.code, run.output());
+        assert!(run.code == Some(code) && run.output().contains_like(text), "{:?}: {}", run.code, run.output());
     }
 
     fn edit(&self, file: impl AsRef<Path>, from: &str, to: &str) {
@@ -103,7 +104,7 @@ fn hidden_votes() -> [Vec<u8>; 3] {
 #[test]
 fn text_boxes_and_values_under_merged_cells_are_ignored() {
     for book in hidden_votes() {
-        Folder::with("book", book).expect_exit("tally book --missing=zero", 0, "Ash is 156 votes ahead");
+        Folder::with("book", book).expect_exit("tally book --missing=zero", 0, "@close-ahead(first=Ash, votes=156)");
     }
 }
 
@@ -113,7 +114,7 @@ fn earlier_revision_asks_about_hidden_votes_and_verifies() {
         let folder = Folder::with("book", book);
         folder.expect_exit(&format!("init book --missing=zero --out=e {PLURALITY}"), 0, "");
         folder.edit("e/election.toml", "revision = 3", "revision = 2");
-        folder.expect_exit("certify e --out=out", 2, "C3 has a text box or is covered by merged cells");
+        folder.expect_exit("certify e --out=out", 2, "@ask-covered-cell(cell=C3)");
         folder.expect_exit("certify e --out=out --confirm=hidden=book", 0, "2,144");
         folder.expect_exit("verify out --inputs=e", 0, "");
     }
@@ -127,9 +128,13 @@ fn struck_out_digits_are_a_question() {
         xlsx(r#"<c t="inlineStr"><is><r><rPr><strike/></rPr><t>52</t></r><r><t>57</t></r></is></c>"#, ""),
         xlsx(r#"<c s="1"><v>52</v></c>"#, ""),
     ] {
-        Folder::with("book", book).expect_exit("tally book", 2, "Something is struck out in C3");
+        Folder::with("book", book).expect_exit("tally book", 2, "@ask-struck-cell(cell=C3)");
     }
-    Folder::with("book", xlsx("<c><v>57</v></c>", "")).expect_exit("tally book", 0, "Ash is 99 votes ahead");
+    Folder::with("book", xlsx("<c><v>57</v></c>", "")).expect_exit(
+        "tally book",
+        0,
+        "@close-ahead(first=Ash, votes=99)",
+    );
 }
 
 #[test]
@@ -138,18 +143,26 @@ fn kazakh_letters_ask_for_the_encoding() {
     for (name, encoding) in [(b"\xcd\xa2\xf0\xeb\xe0\xed", "kz-1048"), (b"\xcd\xb1\xf0\xeb\xe0\xed", "pt154")] {
         let folder = Folder::with("a.csv", table(name));
         folder.expect_exit("tally a.csv", 2, &format!("--encoding {encoding} “Нұрлан”"));
-        folder.expect_exit(&format!("tally a.csv --encoding={encoding}"), 0, "Нұрлан is 10 votes ahead");
+        folder.expect_exit(&format!("tally a.csv --encoding={encoding}"), 0, "@close-ahead(first=Нұрлан, votes=10)");
     }
-    Folder::with("a.csv", table(b"\xd1\xe5\xf0\xb3\xea")).expect_exit("tally a.csv", 0, "Серік is 10 votes ahead");
+    Folder::with("a.csv", table(b"\xd1\xe5\xf0\xb3\xea")).expect_exit(
+        "tally a.csv",
+        0,
+        "@close-ahead(first=Серік, votes=10)",
+    );
 }
 
 #[test]
 fn unknown_separator_and_unmarked_utf16_are_named() {
-    Folder::with("a.csv", "sep=~\nballot~choice\n1~Ash\n").expect_exit("tally a.csv", 2, "The separator “~”");
+    Folder::with("a.csv", "sep=~\nballot~choice\n1~Ash\n").expect_exit(
+        "tally a.csv",
+        2,
+        "@separator-unsupported(separator=~)",
+    );
     let folder =
         Folder::with("a.csv", "choice\nAsh\nAsh\nElm\n".encode_utf16().flat_map(u16::to_le_bytes).collect::<Vec<_>>());
     folder.expect_exit("tally a.csv", 2, "--encoding utf-16");
-    folder.expect_exit("tally a.csv --encoding=utf-16", 0, "Ash is 1 vote ahead");
+    folder.expect_exit("tally a.csv --encoding=utf-16", 0, "@close-ahead(first=Ash, votes=1, votes-plural=one)");
 }
 
 #[test]
@@ -158,17 +171,17 @@ fn array_of_records_is_a_table() {
     let wide: Vec<u8> = format!("\u{feff}{array}").encode_utf16().flat_map(u16::to_le_bytes).collect();
     for bytes in [array.into(), array.replace('\n', "").into(), wide] {
         let folder = Folder::with("a.json", bytes);
-        folder.expect_exit(&format!("certify a.json --out=out {PLURALITY}"), 0, "Ash is elected");
+        folder.expect_exit(&format!("certify a.json --out=out {PLURALITY}"), 0, "@headline-elected(option=Ash)");
         folder.expect_exit("verify out --inputs=out-election", 0, "");
     }
-    Folder::with("a.json", array.replace(']', "")).expect_exit("tally a.json", 2, "invalid JSON");
+    Folder::with("a.json", array.replace(']', "")).expect_exit("tally a.json", 2, "@invalid-json()");
 }
 
 #[test]
 fn certify_stores_piped_input() {
     let folder = Folder(tempfile::tempdir().unwrap());
     let run = folder.pipe(&format!("certify - --out=out {PLURALITY}"), b"candidate,votes\nAsh,30\nElm,20\n");
-    assert!(run.code == Some(0) && run.stdout.contains("Ash is elected"), "{}", run.output());
+    assert!(run.code == Some(0) && run.stdout.contains_like("@headline-elected(option=Ash)"), "{}", run.output());
     folder.expect_exit("verify out --inputs=out-election", 0, "");
 }
 
@@ -176,8 +189,8 @@ fn certify_stores_piped_input() {
 fn options_parse_numbers_and_dates_like_tables() {
     let folder = Folder::with("a.csv", "party;votes\nAsh;1 850,00\nElm;149\nOak;1\n");
     let line = "tally a.csv --rule=party-list --seats=100 --date=09.06.2024 --voters=2.500 --expect=ballots=2.000";
-    folder.expect_exit(&format!("{line} --threshold=7,5"), 0, "Elm misses the threshold by 1 vote");
-    folder.expect_exit(&format!("{line} --threshold=7,4"), 0, "93 of the 100 seats");
+    folder.expect_exit(&format!("{line} --threshold=7,5"), 0, "Elm @then-out(votes=1, votes-plural=one)");
+    folder.expect_exit(&format!("{line} --threshold=7,4"), 0, "@headline-seats(seats=93, all=100)");
 }
 
 #[test]
@@ -188,10 +201,10 @@ fn key_allows_any_comment_but_must_be_on_curve() {
         .and("members.csv", "name,role,key\nA. Abenova,chairperson,chair.pub\n")
         .and("chair.pub", [key('M').as_bytes(), b"\xcf\xca"].concat());
     let line = format!("certify a.csv --commission=members.csv --out=out {PLURALITY}");
-    folder.expect_exit(&line, 0, "Ash is elected");
+    folder.expect_exit(&line, 0, "@headline-elected(option=Ash)");
     folder.edit("out-election/election.toml", "AAAAIAM", "AAAAIAI");
-    folder.expect_exit("certify out-election --out=again", 2, "is damaged");
-    folder.and("chair.pub", key('I')).expect_exit(&line, 2, "not an OpenSSH public key");
+    folder.expect_exit("certify out-election --out=again", 2, "@member-key-damaged()");
+    folder.and("chair.pub", key('I')).expect_exit(&line, 2, "@not-public-key()");
 }
 
 #[test]
@@ -206,7 +219,7 @@ fn files_with_the_same_stations_may_be_two_rounds() {
 fn renamed_column_is_against_all_beside_a_given_paper() {
     let folder = Folder::with("a.csv", "station,Ash,Elm,Nobody\n1,400,300,11\n");
     let line = "tally a.csv --kind=president --date=1999-01-10 --candidates=Ash,Elm --same=Nobody=against-all";
-    folder.expect_exit(line, 0, "356 votes were needed");
+    folder.expect_exit(line, 0, "@needed-to-win(least=356)");
 }
 
 #[test]
@@ -217,7 +230,7 @@ fn line_break_in_cell_does_not_affect_row_selection() {
         Folder::with("a.csv", text).expect_exit(
             &format!("tally a.csv {PLURALITY} --only=status=cast"),
             0,
-            "Ash is elected",
+            "@headline-elected(option=Ash)",
         );
     }
     let contests = "contest,choice\n\"Mayor\n(north)\",Ash\nClerk,Oak\n";
@@ -227,5 +240,5 @@ fn line_break_in_cell_does_not_affect_row_selection() {
 #[test]
 fn votes_with_units_are_a_question() {
     let folder = Folder::with("a.csv", "party,winner_votes\nAsh,48 票\nElm,40 票\nAsh,7 票\n");
-    folder.expect_exit("tally a.csv", 2, "may contain votes");
+    folder.expect_exit("tally a.csv", 2, "@ask-possible-votes()");
 }

@@ -5,9 +5,10 @@ use std::fmt::Write;
 use std::fs;
 use std::path::Path;
 
+use saylau_testing::{Like, stride};
 use serde_json::Value;
 
-use crate::program::{Run, saylau, stride};
+use crate::program::{Run, saylau};
 
 const PLURALITY: &[&str] = &["--date=2024-06-09", "--rule=plurality", "--seats=1"];
 const ANY: &[&str] = &["--votes-each=any"];
@@ -36,7 +37,7 @@ fn votes(text: &str, more: &[&str]) -> Vec<String> {
 #[track_caller]
 fn assert_prints(run: &Run, expected: &[&str]) {
     let output = format!("{}{}", run.stderr, run.stdout).replace(['\'', '"'], "");
-    assert!(expected.iter().all(|one| output.contains(one)), "{output}");
+    assert!(expected.iter().all(|one| output.contains_like(one)), "{output}");
 }
 
 #[track_caller]
@@ -62,11 +63,14 @@ const TWICE: &str = "Timestamp,Email,Chair,Clerk\n\
 
 #[test]
 fn repeat_voter_blocks_until_keep_is_chosen() {
-    assert_asks(TWICE, PLURALITY, &["answers.csv:5: A voter has several ballots", "--keep last"]);
+    assert_asks(TWICE, PLURALITY, &["answers.csv:5: @ask-repeated-voter()", "--keep last"]);
     assert_eq!(votes(TWICE, &["--keep=first"]), ["Ash 2; Beech 1", "Cole 1; Dale 2"]);
     assert_eq!(votes(TWICE, &["--keep=last"]), ["Ash 0; Beech 2", "Cole 0; Dale 3"]);
     assert_eq!(votes(TWICE, &["--keep=every"]), ["Ash 2; Beech 2", "Cole 1; Dale 4"]);
-    assert_prints(&tally(TWICE, &[PLURALITY, &["--keep=last"]].concat()), &["Beech is elected"]);
+    assert_prints(
+        &tally(TWICE, &[PLURALITY, &["--keep=last"]].concat()),
+        &["@headline-office(options=Beech, options-plural=one)"],
+    );
 }
 
 #[test]
@@ -78,9 +82,9 @@ fn repeat_voter_is_detected_across_layouts() {
         fs::write(&files[1], format!("Email,Timestamp,Chair\nd@example.org,2024-06-09 11:00:00,Bo Lake\n{other}@example.org,2024-06-09 11:01:00,Bo Lake\n")).unwrap();
         saylau([Path::new("tally"), &files[0], &files[1]])
     };
-    assert_prints(&with("e"), &["Bo Lake is 1 vote ahead of Ann Hill"]);
+    assert_prints(&with("e"), &["@close-ahead(first=Bo Lake, votes=1, second=Ann Hill, votes-plural=one)"]);
     let again = with("b");
-    assert_prints(&again, &["other.csv:3: A voter has several ballots"]);
+    assert_prints(&again, &["other.csv:3: @ask-repeated-voter()"]);
     assert_eq!((again.code, again.stdout.as_str()), (Some(2), ""));
 }
 
@@ -165,7 +169,7 @@ fn voter_column_cannot_be_station() {
     assert_asks(
         &form("Vote", &["Ash", "Beech", "Ash"]),
         &["--column=station=2"],
-        &["names voters", "--column voter=Email Address"],
+        &["@place-column-names-voters()", "--column voter=Email Address"],
     );
 }
 
@@ -177,7 +181,7 @@ fn first_preferences_from_rank_or_candidate_columns() {
     }
     let equal = "Ash,Beech,Cole\n1,2,2\n1,3,3\n2,1,No opinion\n1,1,3\n1,2,3\nNo opinion,2,1\n";
     assert_eq!(votes(equal, &["--column=rank=1-3"]), ["Ash 3; Beech 1; Cole 1"]);
-    assert_prints(&tally(equal, &[PLURALITY, &["--column=rank=1-3"]].concat()), &["first preferences"]);
+    assert_prints(&tally(equal, &[PLURALITY, &["--column=rank=1-3"]].concat()), &["@finding-first-preferences()"]);
     let offices = form("Chair [Ash],Chair [Beech],Clerk [Cole],Clerk [Dale]", &["1,2,2,1", "1,2,1,2", "2,1,2,1"]);
     assert_eq!(votes(&offices, &["--column=rank=3-6"]), ["Ash 2; Beech 1", "Cole 1; Dale 2"]);
     let counted = "count,rank1,rank2\n5,Ash,Beech\n7,Beech,Cole\n4,Ash,Cole\n";
@@ -192,8 +196,8 @@ fn replaced_answer_is_excluded_from_all_rounds() {
     let text = "Voter,Rank 1,Rank 2\nv7,Cole,Ash\nv1,Ash,\nv2,Ash,\nv3,Ash,\nv4,Beech,\nv5,Beech,\nv8,Beech,\nv6,Ash,\n\
                 v9,Cole,Beech\nv7,Cole,Beech\n";
     let elected = |keep| tally(text, &["--date=2024-06-09", "--rule=instant-runoff", keep]);
-    assert_prints(&elected("--keep=last"), &["Beech is elected"]);
-    assert_prints(&elected("--keep=first"), &["Ash is elected"]);
+    assert_prints(&elected("--keep=last"), &["@headline-elected(option=Beech)"]);
+    assert_prints(&elected("--keep=first"), &["@headline-elected(option=Ash)"]);
 }
 
 #[test]
@@ -209,19 +213,15 @@ fn headerless_names_may_be_ranks_or_multiple_votes() {
 fn roll_call_rows_are_not_repeat_answers() {
     let text =
         "Deputy,Vote,Link\nAsh,For,p1\nBeech,Against,p1\nCole,For,p1\nAsh,Against,p2\nBeech,Against,p2\nCole,For,p2\n";
-    assert_asks(text, &[], &["A voter has several ballots"]);
+    assert_asks(text, &[], &["@ask-repeated-voter()"]);
     assert_eq!(votes(text, &["--column=contest=3"]), ["Against 1; For 2", "Against 2; For 1"]);
-    assert_asks(
-        &format!("{text}Ash,For,p2\n"),
-        &["--column=contest=3"],
-        &["answers.csv:8", "A voter has several ballots"],
-    );
+    assert_asks(&format!("{text}Ash,For,p2\n"), &["--column=contest=3"], &["answers.csv:8", "@ask-repeated-voter()"]);
 }
 
 #[test]
 fn ranks_or_points_is_a_question() {
     let text = form("Ash,Beech,Cole", &["3,3,1", "2,3,3", "1,2,3", "3,2,2", "1,1,1"]);
-    assert_asks(&text, &[], &["What are the numbers under “Ash”", "--column rank=3-5", "--column score=3-5"]);
+    assert_asks(&text, &[], &["@ask-number-meaning(headers=“Ash”[..])", "--column rank=3-5", "--column score=3-5"]);
     assert_eq!(votes(&text, &["--column=score=3-5", "--votes-each=9"]), ["Ash 10; Beech 11; Cole 10"]);
     assert_eq!(votes(&text, &["--column=rank=3-5", "--confirm=reading=ranks"]), ["Ash 2; Beech 0; Cole 1"]);
 }
@@ -230,14 +230,14 @@ fn ranks_or_points_is_a_question() {
 fn multiple_choices_in_cell_columns_or_rows() {
     let expected = ["Ash, Rowan 2; Beech, Lily 2; Cole, Tom 1"];
     let commas = [r#""Ash, Rowan, Beech, Lily""#, r#""Ash, Rowan""#, r#""Beech, Lily, Cole, Tom""#];
-    assert_asks(&form("Board", &commas), ANY, &["“Ash” and “Rowan” are always chosen together", "--candidates FILE"]);
+    assert_asks(&form("Board", &commas), ANY, &["@ask-split-name(left=Ash, right=Rowan)", "--candidates FILE"]);
     let semicolons = [r#""Ash, Rowan;Beech, Lily;""#, r#""Ash, Rowan;""#, r#""Beech, Lily;Cole, Tom;""#];
     assert_eq!(votes(&form("Board", &semicolons), ANY), expected);
     let columns = form("Vote 1,Vote 2", &["Ash,Beech", "Ash,", "Beech,Cole"]);
     assert_asks(&columns, &[], &["[votes-each]"]);
     assert_eq!(votes(&columns, ANY), ["Ash 2; Beech 2; Cole 1"]);
     let rows = "Voter,Candidate\nv1,Ash\nv1,Beech\nv2,Ash\nv3,Beech\nv3,Cole\n";
-    assert_asks(rows, &[], &["A voter has several ballots"]);
+    assert_asks(rows, &[], &["@ask-repeated-voter()"]);
     assert_eq!(votes(rows, &["--votes-each=2"]), ["Ash 2; Beech 2; Cole 1"]);
 }
 
@@ -256,9 +256,13 @@ fn weights_are_exact_or_rejected() {
     assert_eq!(votes(whole, &["--column=none=2"]), ["Against 1; For 3"]);
     let decimals = "Квартира;Площадь, м2;Решение\n1;70,35;Против\n2;35,1;За\n3;35,2;За\n4;40;Воздержался\n";
     assert_eq!(votes(decimals, QUESTION), ["За 7030; Против 7035"]);
-    assert_prints(&tally(decimals, QUESTION), &["70,35 counts as 7035"]);
+    assert_prints(&tally(decimals, QUESTION), &["@weights-applied(example=70,35, units=7035)"]);
     let fraction = tally(&whole.replace("20", "1/3"), &[]);
-    assert!(fraction.code == Some(3) && fraction.stderr.contains("1/3 is not a whole number"), "{}", fraction.stderr);
+    assert!(
+        fraction.code == Some(3) && fraction.stderr.contains_like("@finding-votes-not-a-number(cell=1/3)"),
+        "{}",
+        fraction.stderr
+    );
     assert_asks(&whole.replace("Shares", "Votes"), &[], &["--column weight=Votes"]);
 }
 
@@ -287,10 +291,10 @@ fn yes_no_synonyms_count_and_absence_is_no_ballot() {
 #[test]
 fn abstention_is_never_elected() {
     let answers = ["I abstain", "I abstain", "I abstain", "Ash", "Ash", "Beech"];
-    assert_prints(&tally(&form("Chair", &answers), PLURALITY), &["Ash is elected"]);
+    assert_prints(&tally(&form("Chair", &answers), PLURALITY), &["@headline-elected(option=Ash)"]);
     let mut numbered = "ballot,station,choice\n".to_owned();
     answers.iter().zip(1..).for_each(|(answer, ballot)| writeln!(numbered, "{ballot},7,{answer}").unwrap());
-    assert_prints(&tally(&numbered, PLURALITY), &["Ash is elected"]);
+    assert_prints(&tally(&numbered, PLURALITY), &["@headline-elected(option=Ash)"]);
 }
 
 #[test]
@@ -319,9 +323,13 @@ fn unsupported_method_is_rejected_by_name() {
     assert_asks(
         TWICE,
         &["--date=2024-06-09", "--rule=majority", "--seats=10"],
-        &["--rule majority does not use --seats"],
+        &["@option-unused-by-rule(by=--rule majority, option=--seats)"],
     );
-    assert_asks(TWICE, &[PLURALITY, &["--threshold=50"]].concat(), &["--rule plurality does not use --threshold"]);
+    assert_asks(
+        TWICE,
+        &[PLURALITY, &["--threshold=50"]].concat(),
+        &["@option-unused-by-rule(by=--rule plurality, option=--threshold)"],
+    );
 }
 
 #[test]
@@ -404,12 +412,12 @@ fn last_answer_is_latest_across_days() {
 #[test]
 fn weight_applies_once_and_allows_thousands_separator() {
     let spread = "Voter,Ash,Beech,Voting power\na@mail.example,10,0,10\nb@mail.example,0,7,7\nc@mail.example,1,5,6\n";
-    assert_asks(spread, &["--column=score=2-3"], &["already weighted?", "--column none=Voting power"]);
+    assert_asks(spread, &["--column=score=2-3"], &["@ask-points-weighted()", "--column none=Voting power"]);
     let points = |more| votes(spread, &["--column=score=2-3", "--votes-each=10", more]);
     assert_eq!(points("--column=none=4"), ["Ash 11; Beech 12"]);
     assert_eq!(points("--confirm=reading=weight"), ["Ash 106; Beech 79"]);
     let shares = "Shareholder;Shares;Vote\nAl;1.200;For\nBo;950;Against\nCy;40;For\n";
-    assert_asks(shares, &[], &["“1.200” a decimal point?"]);
+    assert_asks(shares, &[], &["@ask-decimal-point(cell=1.200)"]);
     assert_eq!(votes(shares, &["--confirm=not-a-number=weight"]), ["Against 9500; For 412"]);
 }
 
@@ -417,7 +425,7 @@ fn weight_applies_once_and_allows_thousands_separator() {
 fn constant_column_is_a_question() {
     let answers = ["Spring,1,1,Ash,Cole", "Spring,1,1,Beech,Cole", "Spring,1,1,Ash,Cole"];
     let text = form("utm_campaign,retake,build,Chair,Snack buyer", &answers);
-    assert_asks(&text, &[], &["Is “utm_campaign” a question on the ballot?"]);
+    assert_asks(&text, &[], &["@ask-form-question(column=“utm_campaign”)"]);
     assert_eq!(votes(&text, &["--column=choice=6-7"]), ["Ash 2; Beech 1", "Cole 3"]);
 }
 
@@ -436,10 +444,10 @@ fn redacted_cells_are_reported_and_not_counted() {
     {
         let text = table.replace('?', cell);
         assert_eq!(votes(&text, &[])[0], "Ash 2; Beech 1", "{text}");
-        assert_prints(&tally(&text, PLURALITY), &[&format!("2 ballots have cells that are blacked out (“{cell}”)")]);
+        assert_prints(&tally(&text, PLURALITY), &[&format!("@cvr-redacted-cells(ballots=2, example={cell})")]);
     }
     let plain = "ballot,station,choice\n1,A,Ash\n2,A,Beech\n3,A,Ash\n4,B,Redacted\n5,B,Redacted\n";
-    assert_asks(plain, PLURALITY, &["Is “Redacted” a candidate?"]);
+    assert_asks(plain, PLURALITY, &["@ask-name-candidate(name=Redacted)"]);
 }
 
 #[test]
@@ -458,7 +466,7 @@ fn options_select_export_rows_contests_and_names() {
     assert_eq!(votes(text, &["--column=choice=Clerk", "--skip=Precinct=B"]), ["Cole 1; Dale 1"]);
     assert_eq!(votes(text, &["--column=none=4", "--only=Ballot Style=S"]), ["Cole 0; Dale 3"]);
     assert_prints(&tally(text, &["--contest=Clerk", "--column=station=1"]), &["4 stations"]);
-    assert_asks(text, &["--contest=Mayor", "--candidates=Ash,Beech,Torn"], &["What is “Ashe”?"]);
+    assert_asks(text, &["--contest=Mayor", "--candidates=Ash,Beech,Torn"], &["@ask-not-on-ballot(written=Ashe)"]);
     assert_asks(text, &["--skip=Precinct=C"], &["no row has this value"]);
 }
 
@@ -478,6 +486,6 @@ fn name_resembling_share_header_is_candidate() {
     let table = |name: &str| format!("station,candidate,votes\n1,Andres Herkel,222\n1,{name},305\n");
     assert_eq!(votes(&table("TOIVO TASA"), &[]), ["Andres Herkel 222; TOIVO TASA 305"]);
     for share in ["Tasa", "Tasa paro", "Tasa Participación", "Tasa De Paro"] {
-        assert_asks(&table(share), &[], &["It is a term used in protocols"]);
+        assert_asks(&table(share), &[], &["@name-is-protocol-term()"]);
     }
 }

@@ -6,6 +6,7 @@ use std::fs;
 use std::path::Path;
 
 use crate::program::{fixtures, saylau};
+use saylau_testing::Like;
 use serde_json::Value;
 
 /// Generates protocols with realistic headers. The lists have 40, 30 and 20 % of the votes.
@@ -113,7 +114,11 @@ fn files_of_one_constituency_are_combined() {
     assert_eq!(run.code, Some(0), "{}", run.stderr);
     let run = certify(&folder, &scratch.path().join("out"), &[]);
     assert_eq!(run.code, Some(0), "{}", run.stderr);
-    assert!(run.stdout.contains("Ann is elected") && run.output().contains("Ann 5 "), "{}", run.stdout);
+    assert!(
+        run.stdout.contains_like("@headline-elected(option=Ann)") && run.output().contains("Ann 5 "),
+        "{}",
+        run.stdout
+    );
 }
 
 #[test]
@@ -170,7 +175,7 @@ fn cvr_contests_are_listed_and_selectable() {
         let folder = scratch.path().join(name);
         let run = init(&file, &folder, &["--date=2004-09-19", "--contest=Majilis"]);
         assert_eq!(run.code, Some(2), "{name}");
-        assert!(run.stderr.contains("no such contest") && !folder.exists(), "{}", run.stderr);
+        assert!(run.stderr.contains_like("@contest-option-unknown()") && !folder.exists(), "{}", run.stderr);
         let drafted = |more: &[&str], folder: &Path| {
             let run = init(&file, folder, &[&["--date=2004-09-19"], more].concat());
             assert_eq!(run.code, Some(0), "{name}: {}", run.stderr);
@@ -202,7 +207,7 @@ fn init_never_overwrites() {
     let toml = fs::read_to_string(folder.join("election.toml")).unwrap();
     let refused = again();
     assert_eq!(refused.code, Some(2));
-    assert!(refused.stderr.contains("already exists"), "{}", refused.stderr);
+    assert!(refused.stderr.contains_like("@output-exists()"), "{}", refused.stderr);
     assert_eq!(fs::read_to_string(folder.join("election.toml")).unwrap(), toml);
     // Another file of the same name stays, and nothing is left behind.
     fs::remove_file(folder.join("election.toml")).unwrap();
@@ -233,12 +238,12 @@ fn missing_date_prevents_result() {
     let (file, folder) = (scratch.path().join("p.csv"), scratch.path().join("election"));
     fs::write(&file, protocols(9)).unwrap();
     let run = init(&file, &folder, &[]);
-    assert!(run.stdout.contains("the day of voting (date)"), "{}", run.stdout);
+    assert!(run.stdout.contains_like("@init-open-date()"), "{}", run.stdout);
     let out = scratch.path().join("out");
     let run = certify(&folder, &out, &[]);
     assert_eq!(run.code, Some(2));
     assert!(
-        run.stderr.contains("`date` is not filled in") && run.stderr.contains("election.toml:3:1"),
+        run.stderr.contains_like("@key-not-filled-in(key=date)") && run.stderr.contains("election.toml:3:1"),
         "{}",
         run.stderr
     );
@@ -254,14 +259,14 @@ fn stated_column_roles_override_inference() {
         init(&file, &folder, &more)
     };
     for (wrong, expected) in [
-        ("station", "expected ROLE=COLUMNS"),
-        ("turnout=1", "the roles are station"),
-        ("option=9", "there is no column `9`"),
-        ("option=y-z", "there is no column `y-z`"),
+        ("station", "@invalid-column-option()"),
+        ("turnout=1", "@invalid-column-option(roles=station[..])"),
+        ("option=9", "@column-name-unknown(name=9)"),
+        ("option=y-z", "@column-name-unknown(name=y-z)"),
     ] {
         let refused = run(&[wrong]);
         assert_eq!(refused.code, Some(2), "{wrong}");
-        assert!(refused.stderr.contains(expected), "{}", refused.stderr);
+        assert!(refused.stderr.contains_like(expected), "{}", refused.stderr);
     }
     let run = run(&["station=k", "option=3-4", "in_boxes=x", "invalid=w"]);
     assert_eq!(run.code, Some(0), "{}", run.stderr);
@@ -279,13 +284,14 @@ fn inspect_error_names_file() {
     fs::write(&empty, "\u{feff}\n \n").unwrap();
     let folder = scratch.path().join("none");
     fs::create_dir(&folder).unwrap();
-    assert!(saylau([Path::new("inspect"), &empty]).stdout.contains("empty.csv: The file has no rows."));
-    for (path, expected) in [(folder.as_path(), "the folder is empty"), (Path::new("no/such/file.csv"), "no such file")]
+    assert!(saylau([Path::new("inspect"), &empty]).stdout.contains_like("empty.csv: @file-has-no-rows()"));
+    for (path, expected) in
+        [(folder.as_path(), "@folder-empty()"), (Path::new("no/such/file.csv"), "@file-not-found()")]
     {
         let run = saylau([Path::new("inspect"), path]);
         assert_eq!(run.code, Some(2), "{}", path.display());
         assert!(
-            run.stderr.contains(expected) && run.stderr.contains(path.file_name().unwrap().to_str().unwrap()),
+            run.stderr.contains_like(expected) && run.stderr.contains(path.file_name().unwrap().to_str().unwrap()),
             "{}",
             run.stderr
         );
@@ -299,7 +305,7 @@ fn too_many_columns_are_rejected() {
     fs::write(&path, format!("{}\n{}\n", "a,".repeat(300_000), "1,".repeat(300_000))).unwrap();
     let run = saylau(["inspect".as_ref(), path.as_os_str(), "--lang=ru".as_ref()]);
     assert_eq!(run.code, Some(2), "{}", run.stdout);
-    assert!(run.stderr.contains("в таблице больше 16384 столбцов"), "{}", run.stderr);
+    assert!(run.stderr.contains_like("@ru:too-many-columns(most_columns=16384)"), "{}", run.stderr);
 }
 
 #[test]
@@ -339,7 +345,11 @@ fn undecidable_election_errors_are_localised() {
     let out = scratch.path().join("out");
     let run = certify(&folder, &out, &["--lang=kk"]);
     assert_ne!(run.code, Some(0));
-    assert!(run.stderr.contains("3OO — бүтін сан емес") && run.stderr.contains("round-1.csv:2:"), "{}", run.stderr);
+    assert!(
+        run.stderr.contains_like("@kk:finding-votes-not-a-number(cell=3OO)") && run.stderr.contains("round-1.csv:2:"),
+        "{}",
+        run.stderr
+    );
     assert!(!run.stderr.contains("--provisional"), "it would not help: {}", run.stderr);
 }
 

@@ -1,5 +1,7 @@
 //! Tests that a named law or rule applies on any date.
 
+use saylau_testing::Like;
+
 use super::election::{DEPUTIES, Election, MAJORITY, PRESIDENT, choice, numbered, rows};
 
 const PARTIES: &str = "party,votes\nRiver,5130\nHill,3020\nLake,1250\nMarsh,600\n";
@@ -9,11 +11,11 @@ const SITTING: &str = "candidate,votes\nAsh,35\nElm,14\ninvalid,2\n";
 #[test]
 fn law_of_1998_applies_on_any_date_and_is_stored() {
     for (kind, table, outcome) in [
-        ("majilis", PARTIES, "River wins 6 of the 10 seats"),
-        ("majilis-list --seats=10", PARTIES, "Marsh misses the threshold by 100"),
+        ("majilis", PARTIES, "@headline-seats(option=River, seats=6, all=10)"),
+        ("majilis-list --seats=10", PARTIES, "Marsh @then-out(votes=100)"),
         ("majilis-constituency", "candidate,votes\nAsh,40\nElm,35\nOak,25\n", "runoff"),
-        ("senate --voters=102", SITTING, "No quorum"),
-        ("president", SITTING, "Ash is elected President"),
+        ("senate --voters=102", SITTING, "@headline-no-quorum()"),
+        ("president", SITTING, "@headline-president(option=Ash)"),
     ] {
         let (election, options) = (Election::new(&[], table), format!("a.csv --kind={kind} --law=1998"));
         election.assert_prints(&format!("tally {options}"), outcome);
@@ -29,11 +31,14 @@ fn law_of_1998_applies_on_any_date_and_is_stored() {
 #[test]
 fn date_under_other_law_suggests_law_of_1998() {
     let election = Election::new(&[], PARTIES);
-    election
-        .assert_prints("tally a.csv --kind=majilis --date=2023-03-19", "the threshold is 5%. For 7%, add --law 1998");
+    election.assert_prints("tally a.csv --kind=majilis --date=2023-03-19", "@date-has-other-threshold(percent=5)");
     assert!(!election.assert_prints("tally a.csv --kind=majilis --date=2016-03-20", "River").contains("--law"));
     let today = election.certify(&["--kind=majilis", "--date=2026-12-28"]);
-    assert!(today.run.stderr.contains("--law 1998") && !today.draft.contains("Majilis"), "{}", today.draft);
+    assert!(
+        today.run.stderr.contains_like("@date-elects-kurultai()") && !today.draft.contains("Majilis"),
+        "{}",
+        today.draft
+    );
     election.assert_asks(&["--kind=majilis-list", "--date=2026-12-28"], "--law 1998");
     election.assert_asks(&["--kind=senate", "--voters=20000", "--date=2026-12-28"], "--law 1998");
 }
@@ -45,7 +50,9 @@ fn undated_count_invents_no_date() {
             .and("b.csv", SITTING)
             .and("c.csv", "name,withdrawn\nAsh,2024-06-01\nElm,\nOak,\n");
     assert!(
-        !election.assert_prints("tally a.csv --rule=majority --second-round=b.csv", "Ash is elected").contains("1998")
+        !election
+            .assert_prints("tally a.csv --rule=majority --second-round=b.csv", "@headline-elected(option=Ash)")
+            .contains("1998")
     );
     for option in ["--page=page.html", "--candidates=c.csv", "--second-round=b.csv --second-date=2024-06-23"] {
         assert!(election.run(&format!("tally a.csv --rule=majority {option}")).stderr.contains("--date"), "{option}");
@@ -56,13 +63,15 @@ fn undated_count_invents_no_date() {
 fn quorum_works_with_every_rule_and_includes_spoilt_ballots() {
     let ranked = format!("rank 1,rank 2\n{}{}", "Ash,Elm\n".repeat(31), "Elm,Ash\n".repeat(20));
     for (rule, table, outcome) in [
-        ("majority", SITTING, "Ash is elected"),
-        ("plurality --seats=1", SITTING, "Ash is elected"),
-        ("party-list --seats=7", SITTING, "Ash wins 5"),
+        ("majority", SITTING, "@headline-elected(option=Ash)"),
+        ("plurality --seats=1", SITTING, "@headline-elected(option=Ash)"),
+        ("party-list --seats=7", SITTING, "@headline-seats(option=Ash, seats=5)"),
         ("question", "answer,votes\nYes,35\nNo,14\ninvalid,2\n", "dopted"),
-        ("instant-runoff", &ranked, "Ash is elected"),
+        ("instant-runoff", &ranked, "@headline-elected(option=Ash)"),
     ] {
-        for (quorum, voters, outcome) in [(">50", 101, outcome), (">50", 102, "No quorum"), ("1/2", 102, outcome)] {
+        for (quorum, voters, outcome) in
+            [(">50", 101, outcome), (">50", 102, "@headline-no-quorum()"), ("1/2", 102, outcome)]
+        {
             let election = Election::new(&[], table);
             election.assert_prints(
                 &format!("certify a.csv --rule={rule} --quorum={quorum} --voters={voters} --date=2026-12-28 --out=r"),
@@ -99,7 +108,7 @@ fn runoff_allows_zeros_for_eliminated_candidates() {
                 .and("--second-round=b.csv", second)
         };
         assert_eq!(election(second).votes(&["--second-date=1999-10-24"]), "Blue 560, Green 590, Red 760");
-        election(&second.replace(",0", ",1")).assert_asks(&["--second-date=1999-10-24"], "Who withdrew?");
+        election(&second.replace(",0", ",1")).assert_asks(&["--second-date=1999-10-24"], "@ask-who-withdrew()");
     }
 }
 
@@ -108,9 +117,9 @@ fn rehearsal_keeps_law_and_rejects_ranked_ballots() {
     let election = Election::new(&[], PARTIES).and("b.csv", "rank 1,rank 2\nAsh,Elm\nAsh,Elm\nElm,Ash\n");
     election.assert_prints("init a.csv --kind=majilis --law=1998 --date=2026-12-28 --out=lists", "election.toml");
     election.assert_prints("generate lists --out=rehearsal", "10000 ballots");
-    election.assert_prints("certify rehearsal", "River wins 6 of the 10 seats");
+    election.assert_prints("certify rehearsal", "@headline-seats(option=River, seats=6, all=10)");
     election.assert_prints("init b.csv --rule=instant-runoff --date=2026-12-28 --out=ranked", "election.toml");
-    assert!(election.run("generate ranked --out=other").stderr.contains("ranked ballots cannot"));
+    assert!(election.run("generate ranked --out=other").stderr.contains_like("@cannot-generate-ranked()"));
 }
 
 const TOTALS: &str = "station,registered,Ash,Elm,invalid\n11,900,340,221,6\n12,850,305,240,8\n";
@@ -123,12 +132,12 @@ fn named_law_determines_contests() {
     let election =
         Election::new(&["--kind=majilis", "--date=2016-03-20"], &format!("ballot,constituency,candidate\n{ballots}"));
     let output = election.certify(&["--law=1998"]).run.output();
-    assert!(output.contains("2 of 2 constituencies"), "{output}");
+    assert!(output.contains_like("@headline-deputies(decided=2, all=2)"), "{output}");
 }
 
 #[test]
 fn rule_and_kind_conflict() {
-    Election::new(&PRESIDENT, TOTALS).assert_stops(&["--rule=plurality"], "does not use --rule");
+    Election::new(&PRESIDENT, TOTALS).assert_stops(&["--rule=plurality"], "@option-unused-by-rule(option=--rule)");
 }
 
 #[test]
@@ -141,6 +150,6 @@ fn runoff_missing_stations_is_not_certified() {
     election.expect_exit(
         3,
         &["b.csv --second-round r.csv --second-date=1999-01-24", &PRESIDENT.join(" ")],
-        &["Station 2 has figures in the first round and none in the runoff"],
+        &["@finding-runoff-lacks-station(station=2)"],
     );
 }

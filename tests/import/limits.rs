@@ -3,6 +3,8 @@
 use std::fmt::Write;
 use std::fs;
 
+use saylau_testing::Like;
+
 use crate::program::{Run, saylau};
 
 const STATIONS: &str = "station,Ann Alder,Ben Birch,valid votes\n1,120,180,300\n2,207,278,485\n3,300,300,600\n";
@@ -27,7 +29,12 @@ fn stray_word_in_last_column_is_ignored() {
     let mut text = String::new();
     STATIONS.lines().for_each(|line| writeln!(text, "{line}{}", ",".repeat(16_380)).unwrap());
     let run = tally(&format!("{text}{}checked\n", ",".repeat(16_383)), &["--skip=16384=checked"]);
-    assert!(run.stdout.contains("Ben Birch is 131 votes ahead of Ann Alder"), "{}{:.300}", run.stdout, run.stderr);
+    assert!(
+        run.stdout.contains_like("@close-ahead(first=Ben Birch, votes=131, second=Ann Alder)"),
+        "{}{:.300}",
+        run.stdout,
+        run.stderr
+    );
 }
 
 #[test]
@@ -49,13 +56,13 @@ fn ranked(ballots: usize) -> String {
 #[test]
 fn cvr_table_is_streamed() {
     let run = tally(&ranked(60_000), &["--max-bytes=100K"]);
-    assert!(run.stdout.contains("Ann Alder is 20,000 votes ahead"), "{}{}", run.stdout, run.stderr);
+    assert!(run.stdout.contains_like("@close-ahead(first=Ann Alder, votes=20,000)"), "{}{}", run.stdout, run.stderr);
 }
 
 #[test]
 fn late_duplicate_or_malformed_ballot_reports_line() {
     let run = tally(&format!("{}2,Precinct 0,Ben Birch,\n60001,Precinct 0,Ben Birch,,\n", ranked(60_000)), &[]);
-    let output = ["votes.csv:60002", "the first time is at votes.csv:3", "votes.csv:60003"];
-    assert!(output.iter().all(|one| run.stderr.contains(one)), "{}", run.stderr);
+    let output = ["votes.csv:60002", "@finding-ballot-repeated(first=votes.csv:3)", "votes.csv:60003"];
+    assert!(output.iter().all(|one| run.stderr.contains_like(one)), "{}", run.stderr);
     assert!(run.code == Some(3) && run.stdout.is_empty(), "{}", run.stdout);
 }

@@ -20,7 +20,11 @@ fn result_omits_voters_and_folder_is_marked_private() {
         fs::set_permissions(election.folder.path().join("b.csv"), fs::Permissions::from_mode(0o600)).unwrap();
         || fs::metadata(election.folder.path().join("o-election/b.csv")).unwrap().permissions().mode() & 0o777
     };
-    election.expect_exit(0, &["b.csv", &PRESIDENT.join(" ")], &["Ash is elected", "do not publish it"]);
+    election.expect_exit(
+        0,
+        &["b.csv", &PRESIDENT.join(" ")],
+        &["@headline-president(option=Ash)", "@folder-reveals-voters()"],
+    );
     for file in ["record.json", "results.csv", "findings.csv", "report.html"] {
         assert!(!election.read(&format!("o/{file}")).contains("@club"), "{file}");
     }

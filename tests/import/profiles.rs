@@ -8,6 +8,7 @@ use saylau_ingest::import::{ByProfile, DraftChoices, Profile, ReadOptions, Reque
 use saylau_sources::input::InputPath;
 use saylau_tally::Rule;
 use saylau_tally::count::Account;
+use saylau_testing::Like;
 
 use crate::program::saylau;
 
@@ -59,7 +60,7 @@ fn profiles_match_sample_totals() {
 fn publisher_files_are_detected_in_folder() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/import/profiles/czechia-deputies-turnout");
     let counted = saylau([Path::new("tally"), &folder]);
-    assert!(counted.stderr.contains("czechia-deputies-turnout, which has the same columns"), "{}", counted.stderr);
+    assert!(counted.stderr.contains_like("@profile-detected(name=czechia-deputies-turnout)"), "{}", counted.stderr);
     let named = saylau([Path::new("tally"), &folder.join("pst4.csv"), &folder.join("pst4p.csv")]);
     assert_eq!((counted.code, counted.stdout), (Some(0), named.stdout));
 }
@@ -76,17 +77,13 @@ fn publisher_file_is_detected_by_columns() {
     let file = root.join("tests/import/profiles/france-deputies.csv");
     let run = |arguments: &[&str]| saylau(arguments.iter().map(Path::new).chain([file.as_path()]));
     let counted = run(&["tally"]);
-    assert!(
-        counted
-            .stderr
-            .contains("france-deputies, which has the same columns. To read the file without it, add --profile none.")
-    );
+    assert!(counted.stderr.contains_like("@profile-detected(name=france-deputies)"));
     assert_eq!(run(&["tally", "--profile", "france-deputies"]).stdout, counted.stdout);
     assert_ne!(run(&["tally", "--profile", "none"]).stdout, counted.stdout);
     let folder = scratch.path().join("election");
     let out = folder.to_str().unwrap();
     let begun = run(&["init", "--out", out, "--date", "2024-06-30", "--rule", "plurality", "--seats", "1"]);
-    assert!(begun.stdout.contains("the profile france-deputies, which has the same columns"), "{}", begun.stdout);
+    assert!(begun.stdout.contains_like("@profile-detected(name=france-deputies)"), "{}", begun.stdout);
     let certified = saylau([Path::new("certify"), &folder, Path::new("--out"), &scratch.path().join("result")]);
     assert_eq!(certified.code, Some(0), "{}", certified.stderr);
 }

@@ -8,7 +8,11 @@ fn constituencies_and_ballot_numbers_are_kept() {
     let south = "S,3,Ash,Birch,5\nS,3,Birch,,4\nS,4,Elm,Ash,2\n";
     for (header, option) in [("constituency,station", "b.csv"), ("zone,station", "b.csv --column constituency=1")] {
         let election = Election::with_ballots(&format!("{header},Rank 1,Rank 2,Count\n{north}{south}"));
-        election.expect_exit(0, &[option, &RANKED.join(" ")], &["N 17 0 Birch is elected", "S 11 0 Ash is elected"]);
+        election.expect_exit(
+            0,
+            &[option, &RANKED.join(" ")],
+            &["N 17 0 @headline-elected(option=Birch)", "S 11 0 @headline-elected(option=Ash)"],
+        );
     }
     for header in ["ballot,station", "Ballot No,Precinct"] {
         let rows = "1,1,Ash,Birch\n2,1,Ash,Birch\n3,2,Birch,Ash\n3,2,Birch,Ash\n";
@@ -29,7 +33,10 @@ fn rounds_are_not_summed() {
         election.expect_exit(
             0,
             &[words, &RANKED.join(" "), &answers[0].replace(['\'', '"'], "")],
-            &["Ash is elected", "Birch is elected"],
+            &[
+                "@headline-office(options=Ash, options-plural=one)",
+                "@headline-office(options=Birch, options-plural=one)",
+            ],
         );
     }
 }

@@ -18,7 +18,7 @@ fn unknown_names_are_reported_together() {
     let names = ["Ash", "Elm", "Box", "Fir", "Ivy", "Oak", "Rue", "Yew", "Pine", "Teak"];
     let totals: Vec<String> = names.iter().zip(20..).map(|(name, votes)| format!("{name},{votes}\n")).collect();
     for table in [ballots(&names.map(|name| (name, 5))), format!("candidate,votes\n{}", totals.concat())] {
-        let asked = Election::new(&PRESIDENT, &table).assert_asks(&["--candidates=Ash,Elm"], "not on the ballot paper");
+        let asked = Election::new(&PRESIDENT, &table).assert_asks(&["--candidates=Ash,Elm"], "@ask-not-on-ballot()");
         assert_eq!(asked.matches("What is").count(), 8, "{asked}");
     }
 }
@@ -72,7 +72,7 @@ fn last_voter_of_long_file_is_checked_against_roll() {
     let ballots = rows(0..6001, |at| format!("{},{}", address(at), choice(at)));
     Election::new(&PRESIDENT, &format!("voter,choice\n{ballots}"))
         .and("--voters=roll.csv", &format!("voter\n{}", rows(0..6000, address)))
-        .assert_stops(&[], "not on the roll");
+        .assert_stops(&[], "@ask-voters-off-roll()");
 }
 
 #[test]
@@ -82,7 +82,7 @@ fn codes_map_to_names_and_stay_distinct() {
     election.expect_exit(
         0,
         &["b.csv --candidates c.csv", &CLUB.join(" ")],
-        &["Ben Beech is elected", "Ann Ash (1)", "Ann Ash (2)"],
+        &["@headline-elected(option=Ben Beech)", "Ann Ash (1)", "Ann Ash (2)"],
     );
     let election = Election::with_ballots(&numbered(
         "candidate_id,candidate",
@@ -90,10 +90,10 @@ fn codes_map_to_names_and_stay_distinct() {
     ));
     election.suggested_options(&["b.csv", &PRESIDENT.join(" ")], &["“candidate_id”"]);
     let by_codes = "b.csv --column=choice=candidate_id --column=none=candidate";
-    election.expect_exit(0, &[by_codes, &PRESIDENT.join(" ")], &["43 and 41 go to a runoff."]);
+    election.expect_exit(0, &[by_codes, &PRESIDENT.join(" ")], &["@headline-runoff(options=43 and 41)"]);
     let election =
         Election::with_ballots(&numbered("candidate_id,candidate", &[(3, "41,Ann Ash"), (4, "43,Ben Beech")]));
-    election.expect_exit(0, &["b.csv", &PRESIDENT.join(" ")], &["Ben Beech is elected President"]);
+    election.expect_exit(0, &["b.csv", &PRESIDENT.join(" ")], &["@headline-president(option=Ben Beech)"]);
 }
 
 #[test]
@@ -112,16 +112,18 @@ fn places_match_across_alphabets_and_all_voter_rows_are_used() {
         Election::with_files(&[("b.csv", &rows), ("v.csv", &format!("region,electors\nMangystau,8\n{more}"))])
     };
     let senate = ["b.csv --voters v.csv --kind=senate --date=1999-09-17"];
-    table("Kostanay,10\n").assert_no_warning(&senate, &["Kostanay 10 7 0 70.00% Ash is elected"]);
-    table("Kostanay,10\nPavlodar,9\n").suggested_options(&senate, &["voters but no ballots for “Pavlodar”"]);
-    table("Kostanay,10\nkostanay,10\n").suggested_options(&senate, &["two rows for"]);
-    table("Kostanay,6\n").suggested_options(&senate, &["7 ballots but only 6 voters"]);
+    table("Kostanay,10\n").assert_no_warning(&senate, &["Kostanay 10 7 0 70.00% @text-elected(option=Ash)"]);
+    table("Kostanay,10\nPavlodar,9\n").suggested_options(&senate, &["@voters-without-ballots(names=“Pavlodar”)"]);
+    table("Kostanay,10\nkostanay,10\n").suggested_options(&senate, &["@voters-row-duplicate()"]);
+    table("Kostanay,6\n").suggested_options(&senate, &["@place-ballots-exceed-voters(ballots=7, voters=6)"]);
 }
 
 #[test]
 fn withdrawal_after_vote_has_no_effect() {
     let rows = numbered("choice", &[(4, "Ash"), (2, "Birch"), (1, "Cedar")]);
-    for (day, outcome) in [("1999-01-05", "Birch and Cedar go to a runoff"), ("15.01.1999", "Ash is elected")] {
+    for (day, outcome) in
+        [("1999-01-05", "@headline-runoff(options=Birch and Cedar)"), ("15.01.1999", "@headline-president(option=Ash)")]
+    {
         let listed = format!("name,withdrawn\nAsh,{day}\nBirch,\nCedar,\n");
         Election::with_files(&[("b.csv", &rows), ("c.csv", &listed)]).expect_exit(
             0,
@@ -138,8 +140,8 @@ fn roll_gives_electorate_and_detects_ineligible_voters() {
         ("roll.csv", "voter_id\n11\n12\n13\n14\n15\n"),
     ]);
     let referendum = "b.csv --voters roll.csv --kind=referendum --date=2003-06-01";
-    let answers = election.suggested_options(&[referendum], &["2 ballots are from voters who are not on the roll"]);
-    election.expect_exit(0, &[referendum, &answers[0].replace('\'', "")], &["is not adopted", "3 of 5"]);
+    let answers = election.suggested_options(&[referendum], &["@ask-voters-off-roll(rows=2)"]);
+    election.expect_exit(0, &[referendum, &answers[0].replace('\'', "")], &["@outcome-not-adopted-for()", "3 of 5"]);
     assert!(!election.read("o/report.html").contains("“77”"));
 }
 

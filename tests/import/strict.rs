@@ -3,8 +3,9 @@
 use std::fmt::Write;
 use std::fs;
 
+use saylau_testing::stride;
+
 use super::election::{CLUB, Election, PRESIDENT, RANKED, numbered};
-use crate::program::stride;
 
 #[test]
 fn documented_headers_are_accepted() {
@@ -24,7 +25,11 @@ fn only_documented_headers_and_given_ballot_paper_are_accepted() {
     let clean = numbered("region,station,choice", &[(4, "North,1,Ash"), (3, "South,2,Beech")]);
     let election = Election::with_files(&[("b.csv", &clean), paper]);
     election.suggested_options(&["b.csv --strict", &PRESIDENT.join(" ")], &["--candidates"]);
-    election.expect_exit(0, &["b.csv --strict --candidates c.csv", &PRESIDENT.join(" ")], &["Ash is elected"]);
+    election.expect_exit(
+        0,
+        &["b.csv --strict --candidates c.csv", &PRESIDENT.join(" ")],
+        &["@headline-president(option=Ash)"],
+    );
     let election = Election::with_files(&[
         ("b.csv", &numbered("booth,choice,scanner", &[(4, "1,Ash,S1"), (3, "2,Beech,S1"), (1, "1,Ash,S2")])),
         paper,
@@ -36,7 +41,7 @@ fn only_documented_headers_and_given_ballot_paper_are_accepted() {
     election.expect_exit(
         0,
         &["b.csv --strict --candidates c.csv --column station=2 --column none=4", &PRESIDENT.join(" ")],
-        &["Ash is elected"],
+        &["@headline-president(option=Ash)"],
     );
 }
 
@@ -44,11 +49,14 @@ fn only_documented_headers_and_given_ballot_paper_are_accepted() {
 fn ballot_paper_encoding_is_obeyed_and_never_guessed() {
     let election = Election::with_ballots("ballot,choice\n1,A1\n2,B2\n3,A1\n");
     fs::write(election.folder.path().join("c.csv"), b"code,name\nA1,\xdeahin\nB2,Do\xf0an\n").unwrap();
-    election.suggested_options(&["b.csv --strict --candidates c.csv", &CLUB.join(" ")], &["c.csv as UTF-8"]);
+    election.suggested_options(
+        &["b.csv --strict --candidates c.csv", &CLUB.join(" ")],
+        &["@strict-needs-utf8(path=c.csv)"],
+    );
     election.expect_exit(
         0,
         &["b.csv --strict --candidates c.csv --encoding=windows-1254", &CLUB.join(" ")],
-        &["Şahin is elected"],
+        &["@headline-elected(option=Şahin)"],
     );
 }
 
@@ -60,16 +68,20 @@ fn voter_table_encoding_is_not_suggested_for_utf8_ballots() {
     let voters = b"\xd3\xf7\xe0\xf1\xf2\xee\xea,\xc8\xe7\xe1\xe8\xf0\xe0\xf2\xe5\xeb\xe8\n1,10\n";
     fs::write(election.folder.path().join("v.csv"), voters).unwrap();
     let words = ["b.csv --strict --candidates c.csv --voters v.csv", &PRESIDENT.join(" ")];
-    assert_eq!(election.suggested_options(&words, &["v.csv as UTF-8"]), [""; 0]);
+    assert_eq!(election.suggested_options(&words, &["@strict-needs-utf8(path=v.csv)"]), [""; 0]);
     fs::write(election.folder.path().join("v.csv"), "Участок,Избиратели\n1,10\n").unwrap();
-    election.expect_exit(0, &words, &["Şahin is elected"]);
+    election.expect_exit(0, &words, &["@headline-president(option=Şahin)"]);
 }
 
 #[test]
 fn candidate_columns_are_preferences_under_ranked_rule() {
     let rows = numbered("Rank 1,Rank 2", &[(2, "Ash,Birch"), (1, "Birch,Ash")]);
     let election = Election::with_files(&[("b.csv", &rows), ("c.csv", "name\nAsh\nBirch\n")]);
-    election.expect_exit(0, &["b.csv --strict --candidates c.csv", &RANKED.join(" ")], &["Ash is elected"]);
+    election.expect_exit(
+        0,
+        &["b.csv --strict --candidates c.csv", &RANKED.join(" ")],
+        &["@headline-elected(option=Ash)"],
+    );
 }
 
 const NAMES: [&str; 3] = ["Ash", "Elm", "Fir"];

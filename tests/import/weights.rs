@@ -7,10 +7,10 @@ fn russian_and_kazakh_weight_headers_are_applied() {
     for header in ["Выбор 1,Выбор 2,Кол-во бюллетеней", "Бірінші таңдау,Екінші таңдау,Саны"]
     {
         let election = Election::with_ballots(&format!("{header}\nAsh,Birch,2\nAsh,Cedar,3\nBirch,Ash,40\n"));
-        election.expect_exit(0, &["b.csv", &RANKED.join(" ")], &["Birch is elected"]);
+        election.expect_exit(0, &["b.csv", &RANKED.join(" ")], &["@headline-elected(option=Birch)"]);
     }
     let election = Election::with_ballots("Акционер,Акция саны,Таңдау\nБек,100,Ash\nДана,100,Ash\nЕрлан,500,Birch\n");
-    election.expect_exit(0, &["b.csv", &CLUB.join(" ")], &["Birch is elected"]);
+    election.expect_exit(0, &["b.csv", &CLUB.join(" ")], &["@headline-elected(option=Birch)"]);
 }
 
 const FIRSTS: &str = "Ash 5, Elm 4, Oak 3";

@@ -6,7 +6,8 @@ use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::program::{fixtures, is_exhaustive, saylau};
+use crate::program::{fixtures, saylau};
+use saylau_testing::is_exhaustive;
 use serde_json::Value;
 
 const HEAD: &str = "\

@@ -2,8 +2,10 @@
 
 use std::process::Command;
 
+use saylau_testing::is_exhaustive;
+
 use super::examples::{is_installed, path};
-use crate::program::{is_exhaustive, saylau};
+use crate::program::saylau;
 
 /// Returns the names of all commands, from the program's help.
 pub(super) fn commands() -> Vec<String> {

@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use saylau_testing::Like;
+
 use crate::program::{Run, fixtures, saylau};
 
 fn calendar(arguments: &str) -> Run {
@@ -21,19 +23,19 @@ fn exit_code_reflects_lawfulness() {
     assert_eq!(calendar("first-session --check 2004-11-03").code, Some(3));
     let disputed = calendar("majilis-election --given majilis-term-end=2005-02-28 --check 2004-12-30");
     assert_eq!(disputed.code, Some(3));
-    assert!(disputed.stdout.contains("disputed"), "{}", disputed.stdout);
+    assert!(disputed.stdout.contains_like("@verdict-disputed()"), "{}", disputed.stdout);
 }
 
 #[test]
 fn answer_cites_article_in_chosen_language() {
     let arguments = "president-oath --given president-elected=2005-12-04 --given council-appeal=never --lang";
     for (lang, words) in [
-        ("en", ["Lawful on 11 January 2006 only", "Constitution, Art. 42(2)"]),
-        ("ru", ["Законный день: 11 января 2006 года", "Конституция, ст. 42, п. 2"]),
-        ("kk", ["Заңды күні: 2006 жылғы 11 қаңтар", "Конституция, 42-бап 2-тармақ"]),
+        ("en", ["@calendar-on(first=11 January 2006)", "Constitution, Art. 42(2)"]),
+        ("ru", ["@ru:calendar-on(first=11 января 2006 года)", "Конституция, ст. 42, п. 2"]),
+        ("kk", ["@kk:calendar-on(first=2006 жылғы 11 қаңтар)", "Конституция, 42-бап 2-тармақ"]),
     ] {
         let run = calendar(&format!("{arguments} {lang}"));
-        assert!(words.iter().all(|word| run.stdout.contains(word)), "{}", run.stdout);
+        assert!(words.iter().all(|word| run.stdout.contains_like(word)), "{}", run.stdout);
     }
 }
 
@@ -75,12 +77,12 @@ fn usage_error_gives_hint() {
         ("--given voting-day=19.09.2004", "2004-09-19"),
         ("--given voting-day=2004-02-30", "2004-09-19"),
         ("first-session --check never", "2004-09-19"),
-        ("--given voting-day=2004-09-19 --given voting-day=2004-09-20", "given twice"),
+        ("--given voting-day=2004-09-19 --given voting-day=2004-09-20", "@fact-given-twice()"),
         ("--given voting-day=2004-09-19 --ics no/such/folder/a.ics", "no/such/folder/a.ics"),
     ] {
         let run = calendar(arguments);
         assert_eq!(run.code, Some(2), "{arguments}: {}", run.stdout);
-        assert!(run.stderr.contains(help), "{arguments}: {}", run.stderr);
+        assert!(run.stderr.contains_like(help), "{arguments}: {}", run.stderr);
     }
 }
 

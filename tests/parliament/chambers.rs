@@ -7,6 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::program::{Run, fixtures, saylau};
+use saylau_testing::Like;
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -186,7 +187,7 @@ fn votes_and_cases_are_fully_translated() {
 fn shortfall_is_stated_in_words() {
     let folder = fixtures().join("votes/discharge-two-short-of-58");
     let run = saylau([Path::new("vote"), &folder]);
-    assert!(run.stdout.contains("2 short of the 58 needed"), "{}", run.stdout);
+    assert!(run.stdout.contains_like("@step-bar-missed(short=2, needed=58)"), "{}", run.stdout);
     assert!(run.stdout.contains("56 × 4 = 224 < 3 × 77 = 231"), "{}", run.stdout);
     assert!(run.stdout.contains("Constitution, Art. 47(2)"), "{}", run.stdout);
 }
@@ -201,27 +202,52 @@ fn roll_call_gives_minutes_sentence_in_each_language() {
     let proposed = "--fact=proposed_by=president";
     // Art. 55(2), 62(5): 20 of 39 are needed, and 22 are for.
     for (lang, parts) in [
-        ("en", ["14 April 2004", "22 for, 11 against, 3 abstained, 20 needed", "Art. 55(2); Art. 62(5)"]),
-        ("ru", ["14 апреля 2004", "за 22, против 11, воздержались 3, необходимо 20", "ст. 55, подп. 2; ст. 62, п. 5"]),
-        ("kk", ["2004 жылғы 14 сәуір", "жақтап 22, қарсы 11, қалыс қалғаны 3", "55-бап 2-тармақша; 62-бап 5-тармақ"]),
+        (
+            "en",
+            ["14 April 2004", "@minutes-votes(for=22, against=11, abstained=3, needed=20)", "Art. 55(2); Art. 62(5)"],
+        ),
+        (
+            "ru",
+            [
+                "14 апреля 2004",
+                "@ru:minutes-votes(for=22, against=11, abstained=3, needed=20)",
+                "ст. 55, подп. 2; ст. 62, п. 5",
+            ],
+        ),
+        (
+            "kk",
+            [
+                "2004 жылғы 14 сәуір",
+                "@kk:minutes-votes(for=22, against=11, abstained=3)",
+                "55-бап 2-тармақша; 62-бап 5-тармақ",
+            ],
+        ),
     ] {
         let run = vote(&list, &[proposed, "--lang", lang]);
         let sentence = run.stdout.lines().last().unwrap();
         assert_eq!(run.code, Some(0), "{}", run.stderr);
-        assert!(parts.iter().all(|part| sentence.contains(part)), "{sentence}");
+        assert!(parts.iter().all(|part| sentence.contains_like(part)), "{sentence}");
     }
     let open = vote(&list, &[]);
     assert_eq!(open.code, Some(3));
-    assert!(open.stdout.contains("--fact proposed_by=") && !open.stdout.contains("For the minutes"), "{}", open.stdout);
+    assert!(
+        open.stdout.contains("--fact proposed_by=") && !open.stdout.contains_like("@minutes-heading()"),
+        "{}",
+        open.stdout
+    );
     // The list has 30 of the 39 senators, and the total is not stated.
     let folder = tempfile::tempdir().unwrap();
     let short = folder.path().join("short.csv");
     let text = fs::read_to_string(&list).unwrap();
     fs::write(&short, text.lines().take(32).collect::<Vec<_>>().join("\n")).unwrap();
     let asked = vote(&short, &[proposed]);
-    assert_eq!((asked.code, asked.stderr.contains("--total")), (Some(2), true), "{}", asked.stderr);
+    assert_eq!((asked.code, asked.stderr.contains_like("@hint-roll-total()")), (Some(2), true), "{}", asked.stderr);
     let run = vote(&short, &[proposed, "--total", "39"]);
-    assert!(run.stdout.contains("22 for, 8 against, 0 abstained, 20 needed of a total number of 39"), "{}", run.stdout);
+    assert!(
+        run.stdout.contains_like("@minutes-votes(for=22, against=8, abstained=0, needed=20, total=39)"),
+        "{}",
+        run.stdout
+    );
     for wrong in [vec!["--total", "29"], vec!["--out", "x"], vec!["--edition", "2007"]] {
         assert_eq!(vote(&short, &wrong).code, Some(2), "{wrong:?}");
     }
@@ -275,10 +301,10 @@ fn absences_are_summed_across_lists() {
         "{more}{fewer}"
     );
     let no_roll = saylau(["absences", &lists[0], "--body", "senate"]);
-    assert!(no_roll.code == Some(2) && no_roll.stderr.contains("--roll"), "{}", no_roll.stderr);
+    assert!(no_roll.code == Some(2) && no_roll.stderr.contains_like("@vote-list-needs-roll()"), "{}", no_roll.stderr);
     let undated = saylau(["absences", lists[0].split_once('=').unwrap().1]);
     assert_eq!(undated.code, Some(2), "{}", undated.stderr);
     let totals = fixtures().join("votes/no-confidence-exactly-two-thirds").display().to_string();
     let totals = saylau(["absences", &totals]);
-    assert!(totals.code == Some(2) && totals.stderr.contains("not a roll-call vote"), "{}", totals.stderr);
+    assert!(totals.code == Some(2) && totals.stderr.contains_like("@not-roll-call()"), "{}", totals.stderr);
 }

@@ -4,6 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use crate::program::{fixtures, saylau};
+use saylau_testing::Like;
 use serde_json::Value;
 
 #[test]
@@ -31,13 +32,13 @@ fn senate_reports_appointed_and_open_seats() {
     let folder = fixtures().join("history/senate-2014").display().to_string();
     let half = saylau(["composition", &folder, "--sitting", "1"]);
     assert_eq!(half.code, Some(3), "{}", half.stderr);
-    assert!(half.stdout.starts_with("Senate: 32 of 47 seats are filled\n"), "{}", half.stdout);
-    assert!(half.stdout.contains("never counted from votes"), "{}", half.stdout);
+    assert!(half.stdout.starts_like("@composition-senate(filled=32, total=47)\n"), "{}", half.stdout);
+    assert!(half.stdout.contains_like("@step-appointed-not-known()"), "{}", half.stdout);
     let whole = saylau(["composition", &folder, "--sitting", "1", "--appointed", "15"]);
     assert_eq!(whole.code, Some(0), "{}", whole.stdout);
     let too_many = saylau(["composition", &folder, "--sitting", "2"]);
     assert_eq!(too_many.code, Some(2));
-    assert!(too_many.stderr.contains("3 senators are given, but the law provides for 2"), "{}", too_many.stderr);
+    assert!(too_many.stderr.contains_like("@senator-count-mismatch(given=3, seats=2)"), "{}", too_many.stderr);
 }
 
 #[test]
@@ -63,7 +64,7 @@ fn two_senators_of_region_are_elected_on_one_day() {
         let folder = scratch.path().display().to_string();
         let run = saylau(["composition", &folder, "--appointed", "7"]);
         assert_eq!(run.code, Some(0), "{}{}", run.stdout, run.stderr);
-        assert!(run.stdout.starts_with("Senate: 9 of 9 seats are filled\n"), "{}", run.stdout);
+        assert!(run.stdout.starts_like("@composition-senate(filled=9, total=9)\n"), "{}", run.stdout);
     }
 }
 
@@ -74,13 +75,13 @@ fn winner_under_appeal_is_not_seated() {
     let with = |more: &[&str]| saylau(whole.iter().chain(more));
     let one = with(&["--appealed", "AKM"]);
     assert_eq!(one.code, Some(3), "{}", one.stderr);
-    assert!(one.stdout.starts_with("Senate: 46 of 47 seats are filled\n"), "{}", one.stdout);
+    assert!(one.stdout.starts_like("@composition-senate(filled=46, total=47)\n"), "{}", one.stdout);
     assert!(one.stdout.contains("Art. 73(1)"), "{}", one.stdout);
     let all = with(&["--appealed"]);
-    assert!(all.stdout.starts_with("Senate: 31 of 47 seats are filled\n"), "{}", all.stdout);
+    assert!(all.stdout.starts_like("@composition-senate(filled=31, total=47)\n"), "{}", all.stdout);
     let unknown = with(&["--appealed", "XYZ"]);
     assert_eq!(unknown.code, Some(2));
-    assert!(unknown.stderr.contains("no constituency `XYZ`"), "{}", unknown.stderr);
+    assert!(unknown.stderr.contains_like("@appealed-constituency-unknown(unknown=XYZ)"), "{}", unknown.stderr);
 }
 
 #[test]
@@ -88,7 +89,7 @@ fn election_without_winner_and_malformed_party_list_are_errors() {
     let president = fixtures().join("history/president-2005").display().to_string();
     let run = saylau(["composition", &president]);
     assert_eq!(run.code, Some(2));
-    assert!(run.stderr.contains("elects no deputies"), "{}", run.stderr);
+    assert!(run.stderr.contains_like("@no-deputies-elected()"), "{}", run.stderr);
     let scratch = tempfile::tempdir().unwrap();
     let parties = scratch.path().join("parties.csv");
     fs::write(&parties, "constituency,option,party\n1,a\n").unwrap();

@@ -4,7 +4,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::fit::misfit;
-use crate::program::{Run, fixtures, saylau, stride};
+use crate::program::{Run, fixtures, saylau};
+use saylau_testing::{Like, stride};
 use serde_json::{Value, json};
 
 fn by_name() -> PathBuf {
@@ -93,7 +94,7 @@ fn open_vote_is_written_only_as_provisional() {
         let scratch = tempfile::tempdir().unwrap();
         let run = vote(&folder, &scratch.path().join("out"), &[]);
         assert_eq!(run.code, Some(3), "{}\n{}", folder.display(), run.stderr);
-        assert!(run.stderr.contains("--provisional"), "{}", run.stderr);
+        assert!(run.stderr.contains_like("@refusal-provisional()"), "{}", run.stderr);
         assert!(files(scratch.path()).is_empty(), "{}", folder.display());
     }
 }

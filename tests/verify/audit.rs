@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
+use saylau_testing::Like;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
@@ -112,7 +113,7 @@ fn errors_enlarge_sample_and_altered_result_is_rejected() {
     nation.run_ok(&["audit", "draw", "result", "--seed", SEED]);
     // An existing sample is not redrawn.
     let again = nation.run(&["audit", "draw", "result", "--seed", SEED]);
-    assert!(again.code == Some(2) && again.stderr.contains("already exists"), "{}", again.stderr);
+    assert!(again.code == Some(2) && again.stderr.contains_like("@counts-file-exists()"), "{}", again.stderr);
 
     nation.count(|station, found| match station {
         1 => swap_votes(found, 5000),
@@ -120,8 +121,8 @@ fn errors_enlarge_sample_and_altered_result_is_rejected() {
         _ => {}
     });
     let first = nation.assess();
-    assert!(first.code == Some(1) && first.stdout.contains("The count by hand differs from 2 of"), "{}", first.stdout);
-    assert!(first.stdout.contains("Not confirmed yet"), "{}", first.stdout);
+    assert!(first.code == Some(1) && first.stdout.contains_like("@audit-differ(differing=2)"), "{}", first.stdout);
+    assert!(first.stdout.contains_like("@audit-draw-on()"), "{}", first.stdout);
     nation.count(|_, _| {});
     let second = nation.assess();
     assert!(second.code == Some(0) && second.stdout.contains("✓ Confirmed"), "{}", second.stdout);
@@ -130,7 +131,7 @@ fn errors_enlarge_sample_and_altered_result_is_rejected() {
     let text = fs::read_to_string(&results).unwrap();
     fs::write(&results, text.replacen("station", "Station", 3)).unwrap();
     let refused = nation.run(&["audit", "plan", "result"]);
-    assert!(refused.code == Some(2) && refused.stderr.contains("does not verify"), "{}", refused.stderr);
+    assert!(refused.code == Some(2) && refused.stderr.contains_like("@reason-not-verified()"), "{}", refused.stderr);
 }
 
 /// Four of seven members sign the audit, and a verifier with independently obtained keys recomputes it.
@@ -154,11 +155,7 @@ fn audit_is_signed_and_verified() {
     assert!(confirmed.stdout.contains("✓ Confirmed"), "{}", confirmed.stdout);
     let keys = "fixtures/oddities/a-commission-of-seven/keys";
     let stranger = nation.run(&["sign", "result-audit", "--key", &format!("{keys}/stranger")]);
-    assert!(
-        stranger.code == Some(2) && stranger.stderr.contains("does not belong to a commission member"),
-        "{}",
-        stranger.stderr
-    );
+    assert!(stranger.code == Some(2) && stranger.stderr.contains_like("@key-not-of-member()"), "{}", stranger.stderr);
     for member in ["aigul", "bolat", "elena", "galina"] {
         let signed = nation.run_ok(&["sign", "result-audit", "--key", &format!("{keys}/{member}")]);
         assert!(signed.contains("✓ Confirmed") && signed.contains("SHA-256 audit.json"), "{signed}");
@@ -166,10 +163,15 @@ fn audit_is_signed_and_verified() {
     let known = ["--commission", own.to_str().unwrap(), "--require-signatures"];
     let verify = |more: &[&str]| nation.run(&[&["verify", "result-audit"], &known[..], more].concat());
     let held = verify(&[]);
-    assert!(held.code == Some(0) && held.stdout.contains("Sufficient"), "{}{}", held.stdout, held.stderr);
-    assert!(held.stdout.contains("✓ Confirmed") && held.stdout.contains("The audit holds"), "{}", held.stdout);
+    assert!(
+        held.code == Some(0) && held.stdout.contains_like("@signatures-enough()"),
+        "{}{}",
+        held.stdout,
+        held.stderr
+    );
+    assert!(held.stdout.contains("✓ Confirmed") && held.stdout.contains_like("@audit-holds()"), "{}", held.stdout);
     let over = nation.assess();
-    assert!(over.code == Some(2) && over.stderr.contains("is a signed audit"), "{}", over.stderr);
+    assert!(over.code == Some(2) && over.stderr.contains_like("@audit-is-signed()"), "{}", over.stderr);
 
     for (place, value) in [
         ("/host", json!("a machine")),
@@ -198,16 +200,26 @@ fn audit_is_signed_and_verified() {
     let other_count = counts.replace(row, &format!("{}9", &row[..row.len() - 1]));
     let output = format!("\"draws\":{}", serde_json::from_str::<Value>(&record).unwrap()["draws"]);
     let changes = [
-        ("a count", record.clone(), other_count.clone(), "audit.json, counts_sha256: expected"),
+        ("a count", record.clone(), other_count.clone(), "@check-difference(place=audit.json, counts_sha256)"),
         ("a count and its digest", sealed(&other_count), other_count, "audit.json, differences"),
-        ("the seed", record.replace(SEED, "000000000000000000000000"), counts.clone(), "counts.csv, line 2: expected"),
+        (
+            "the seed",
+            record.replace(SEED, "000000000000000000000000"),
+            counts.clone(),
+            "@check-difference(place=counts.csv, line 2)",
+        ),
         (
             "the plan",
             record.replace("\"plan\":{", "\"plan\":{\"draws\":1,").replacen(&format!(",{output}"), "", 1),
             counts.clone(),
             "audit.json",
         ),
-        ("the risk", record.replace("\"risk\":\"", "\"risk\":\"1"), counts.clone(), "audit.json, risk: expected"),
+        (
+            "the risk",
+            record.replace("\"risk\":\"", "\"risk\":\"1"),
+            counts.clone(),
+            "@check-difference(place=audit.json, risk)",
+        ),
         (
             "the conclusion",
             record
@@ -221,8 +233,8 @@ fn audit_is_signed_and_verified() {
         nation.write("audit.json", &other_record);
         nation.write("counts.csv", &other_counts);
         let run = verify(&[]);
-        assert!(run.code == Some(1) && run.stdout.contains(reason), "{what}: {}{}", run.stdout, run.stderr);
-        assert!(run.stdout.contains("NOT verified"), "{what}: {}", run.stdout);
+        assert!(run.code == Some(1) && run.stdout.contains_like(reason), "{what}: {}{}", run.stdout, run.stderr);
+        assert!(run.stdout.contains_like("@audit-fails()"), "{what}: {}", run.stdout);
     }
     nation.write("audit.json", &record);
     nation.write("counts.csv", &counts);
@@ -232,7 +244,7 @@ fn audit_is_signed_and_verified() {
     assert!(other.code == Some(1) && other.stdout.contains("audit.json, record_sha256"), "{}", other.stdout);
     fs::rename(nation.0.path().join("result"), nation.0.path().join("other/result")).unwrap();
     let alone = verify(&[]);
-    assert!(alone.code == Some(2) && alone.stderr.contains("cannot find the audited result"), "{}", alone.stderr);
+    assert!(alone.code == Some(2) && alone.stderr.contains_like("@audited-result-missing()"), "{}", alone.stderr);
     assert_eq!(verify(&["--inputs", "other/result"]).code, Some(0));
 }
 
@@ -276,8 +288,8 @@ fn wrong_winner_leads_to_full_count() {
         nation.count(|_, found| found.swap(0, 1));
         let run = nation.assess();
         assert_eq!(run.code, Some(1), "{}", run.stdout);
-        if run.stdout.contains("✗ Count every station again") {
-            return assert!(run.stdout.contains("the outcome is not the reported one"), "{}", run.stdout);
+        if run.stdout.contains_like("✗ @audit-count-all()") {
+            return assert!(run.stdout.contains_like("@audit-because-changed()"), "{}", run.stdout);
         }
     }
     panic!("there is no end");
@@ -287,13 +299,23 @@ fn wrong_winner_leads_to_full_count() {
 fn constituencies_are_audited_jointly_or_separately() {
     let nation = Certified::new("history/parliament-2004", "1000");
     let several = nation.run(&["audit", "plan", "result", "--constituency", "2"]);
-    assert!(several.stderr.contains("with --contest: lists, constituencies"), "{}", several.stderr);
+    assert!(
+        several.stderr.contains_like("@audit-contest-ambiguous(contests=lists, constituencies[..])"),
+        "{}",
+        several.stderr
+    );
     // One of them was decided by a single ballot.
     let together = nation.run_ok(&["audit", "plan", "result", "--contest", "constituencies"]);
-    assert!(together.contains("More than 10,000 draws") && together.contains("(constituency 3)"), "{together}");
+    assert!(
+        together.contains_like("@audit-plan-too-many(draws=10,000)") && together.contains("(constituency 3)"),
+        "{together}"
+    );
     let alone = ["result", "--contest", "constituencies", "--constituency", "2", "--seed", SEED];
     let drawn = nation.run_ok(&[&["audit", "draw"], &alone[..]].concat());
-    assert!(drawn.contains("is confirmed after draw 19:") && drawn.contains("in this order: 2/"), "{drawn}");
+    assert!(
+        drawn.contains_like("@audit-plan(draws=19)") && drawn.contains_like("@audit-fetch(stations=2/[..])"),
+        "{drawn}"
+    );
     nation.count(|_, _| {});
     let assessed = nation.run_ok(&["audit", "assess", "result", "result-audit/counts.csv", "--seed", SEED]);
     assert!(assessed.contains("✓ Confirmed"), "{assessed}");
@@ -310,18 +332,18 @@ fn unconfirmable_outcome_is_reported_with_hint() {
         format!("{}{}", run.stdout, run.stderr)
     };
     for (fixture, more, expected) in [
-        ("oddities/equal-remainders-drawn", &[][..], "depends on a lot, a ruling or a tie"),
-        ("inputs/two-votes-a-voter-on-ballots", &[], "ballots with several marks"),
-        ("inputs/fewer-stations-than-stated", &["--provisional"], "stations are missing from contest"),
-        ("oddities/custom-plurality-three-seats", &[], "there is no upper bound on the ballots of each station"),
-        ("history/president-2005", &[], "A full recount costs no more"),
+        ("oddities/equal-remainders-drawn", &[][..], "@sample-tied()"),
+        ("inputs/two-votes-a-voter-on-ballots", &[], "@sample-multiple-marks()"),
+        ("inputs/fewer-stations-than-stated", &["--provisional"], "@audit-stations-missing()"),
+        ("oddities/custom-plurality-three-seats", &[], "@audit-bound-missing()"),
+        ("history/president-2005", &[], "@audit-dear()"),
     ] {
         let output = planned(fixture, more);
-        assert!(output.contains(expected), "{fixture}: {output}");
+        assert!(output.contains_like(expected), "{fixture}: {output}");
     }
     planned("inputs/stations-with-few-ballots", &["--merge-small"]);
     let drawn = folder.run_ok(&["audit", "draw", "result", "--seed", SEED]);
-    assert!(drawn.contains("is one row for several stations"), "{drawn}");
+    assert!(drawn.contains_like("@audit-together()"), "{drawn}");
 }
 
 #[test]
@@ -330,20 +352,25 @@ fn audit_keeps_plan_parameters() {
     let plan = made.run_ok(&["audit", "plan", "result", "--risk", "1%", "--contest", "president"]);
     let next = plan.lines().last().unwrap().trim().replace('…', SEED);
     let drawn = run_in(&next, made.0.path()).stdout;
-    assert!(drawn.contains("risk limit 1.00%"), "{drawn}");
+    assert!(drawn.contains_like("@audit-heading(limit=1.00%)"), "{drawn}");
     made.count(|_, _| {});
     fs::write(made.0.path().join("copy.csv"), made.read("counts.csv")).unwrap();
     let assess = |more: &str| made.run(&["audit assess result", more]);
     for sheet in ["copy.csv --out other", "result-audit/counts.csv", "result-audit/counts.csv --risk 1.0%", "copy.csv"]
     {
         let run = assess(&format!("{sheet} --seed {SEED}"));
-        assert!(run.code == Some(0) && run.stdout.contains("the limit is 1.00%"), "{}{}", run.stdout, run.stderr);
+        assert!(
+            run.code == Some(0) && run.stdout.contains_like("@audit-risk(limit=1.00%)"),
+            "{}{}",
+            run.stdout,
+            run.stderr
+        );
     }
-    for (other, why) in [(" --risk 5%", "cannot be raised"), ("7", "drawn with the seed")] {
+    for (other, why) in [(" --risk 5%", "@risk-limit-raised()"), ("7", "@draw-seed-differs()")] {
         let run = assess(&format!("result-audit/counts.csv --seed {SEED}{other}"));
-        assert!(run.code == Some(2) && run.stderr.contains(why), "{}", run.stderr);
+        assert!(run.code == Some(2) && run.stderr.contains_like(why), "{}", run.stderr);
     }
     // Earlier releases drew without a record.
     fs::remove_file(made.0.path().join("result-audit/audit.json")).unwrap();
-    assert!(made.assess().stderr.contains("5% is assumed"));
+    assert!(made.assess().stderr.contains_like("@audit-no-draw()"));
 }

@@ -7,10 +7,11 @@ use std::path::{Path, PathBuf};
 
 use saylau_record::digest::sha256;
 use saylau_tally::election::Election;
+use saylau_testing::{Like, stride};
 use serde_json::Value;
 use tempfile::TempDir;
 
-use crate::program::{Run, fixtures, saylau, stride};
+use crate::program::{Run, fixtures, saylau};
 
 /// Copies `part` of `fixtures/released/`, which may be `""` for all of it. Each result gets the `verify.html` of its
 /// release.
@@ -122,13 +123,13 @@ fn released_results_audits_and_proofs_verify() {
 
 #[test]
 fn verify_reports_uncompared_original() {
-    const CAVEAT: &str = "it was not compared with its original";
+    const CAVEAT: &str = "@standing-copy-not-compared()";
     let folder = released("");
     for record in records(folder.path()) {
         let result = record.parent().unwrap();
         let definition = fs::read_to_string(inputs(result).join("election.toml")).unwrap_or_default();
         let output = run_ok(["verify".as_ref(), result.as_os_str()]).stdout;
-        assert_eq!(output.contains(CAVEAT), definition.contains("[[original]]"), "{}: {output}", result.display());
+        assert_eq!(output.contains_like(CAVEAT), definition.contains("[[original]]"), "{}: {output}", result.display());
     }
 
     let election = folder.path().join("32fabe17/drafted-06/election");
@@ -137,7 +138,7 @@ fn verify_reports_uncompared_original() {
     let altered = election.with_file_name("altered");
     run_ok(["certify".as_ref(), election.as_os_str(), "--provisional".as_ref(), "--out".as_ref(), altered.as_os_str()]);
     let output = verify(&altered, &[]).stdout;
-    assert!(output.starts_with("The result is verified only in part") && output.contains(CAVEAT), "{output}");
+    assert!(output.starts_like("@verdict-from-copy()") && output.contains_like(CAVEAT), "{output}");
     assert!(verify(&altered, &["--json"]).stdout.contains("\"counts_copy\":true"));
 }
 
@@ -161,11 +162,15 @@ const CHANGES: [(&str, &str, Change); 6] = [
         fs::write(result.join("record.json"), text.replace("\"a\",\"seats\":6", "\"a\",\"seats\":7")).unwrap();
         reseal(result, "record.json", &old);
     }),
-    ("a value of the law", "edition.parameters[0].value: expected \"7\", found \"5\"", |result, _| {
-        let old = fs::read(result.join("record.json")).unwrap();
-        edit(&result.join("record.json"), "\"value\":\"7\"", "\"value\":\"5\"");
-        reseal(result, "record.json", &old);
-    }),
+    (
+        "a value of the law",
+        "@check-difference(place=[..]edition.parameters[0].value, expected=\"7\", found=\"5\")",
+        |result, _| {
+            let old = fs::read(result.join("record.json")).unwrap();
+            edit(&result.join("record.json"), "\"value\":\"7\"", "\"value\":\"5\"");
+            reseal(result, "record.json", &old);
+        },
+    ),
     ("a row of an input", "sources, SHA-256 by path", |_, election| {
         edit(&election.join("protocols.csv"), "360", "361");
     }),
@@ -192,7 +197,7 @@ fn tampering_with_released_result_is_detected() {
             let run = verify(&result, &[]);
             let first = run.stdout.lines().skip_while(|line| !line.starts_with('✗')).nth(1).unwrap_or_default();
             assert_eq!(run.code, Some(1), "{release}, {changed}: {}{}", run.stdout, run.stderr);
-            assert!(run.stdout.contains(named), "{release}, {changed}: {first}");
+            assert!(run.stdout.contains_like(named), "{release}, {changed}: {first}");
             assert!(!run.stdout.contains("wins"), "what a record says that does not hold is not repeated");
         }
     }
@@ -212,15 +217,22 @@ fn newer_version_is_distinguished_from_tampering() {
     // A newer record can be fully checked if it has no unknown fields.
     change(saylau_record::release::PROGRAM, "saylau 99.0.0");
     let run = verify(&result, &[]);
-    assert!(run.code == Some(0) && run.stdout.contains("\nOtan wins 7"), "{}{}", run.stdout, run.stderr);
+    assert!(
+        run.code == Some(0) && run.stdout.contains_like("\n@headline-seats(option=Otan, seats=7)"),
+        "{}{}",
+        run.stdout,
+        run.stderr
+    );
     change("\"provisional\":false", "\"provisional\":false,\"recounts\":[]");
     let result = result.to_str().unwrap();
     for arguments in [&["verify", result][..], &["diff", result, result], &["export", result, "--out", "export"]] {
         let run = saylau(arguments);
         assert_eq!((run.code, run.stdout.as_str()), (Some(2), ""), "{arguments:?}: {}", run.stderr);
-        let output =
-            format!("record.json was written by saylau 99.0.0, but this is {}", saylau_record::release::PROGRAM);
-        assert!(run.stderr.contains(&output), "{arguments:?}: {}", run.stderr);
+        let output = format!(
+            "@written-by-newer-version(path=[..]record.json, program=saylau 99.0.0, current={})",
+            saylau_record::release::PROGRAM
+        );
+        assert!(run.stderr.contains_like(&output), "{arguments:?}: {}", run.stderr);
     }
 }
 
@@ -233,7 +245,7 @@ fn released_results_work_with_current_commands() {
         let record = fs::read(at("signed/result/record.json")).unwrap();
         run_ok(["certify", &election, "--out", &now]);
         let run = run_ok(["diff", &signed, &now]);
-        assert!(run.stdout.contains("Certified: signed by 4 of 7"), "{}", run.stdout);
+        assert!(run.stdout.contains_like("@state-certified(signed=4, members=7)"), "{}", run.stdout);
         run_ok(["export", &signed, "--out", &at("export")]);
         run_ok(["prove", &signed, "1", "--out", &at("station.json")]);
         run_ok(["verify", &at("station.json"), "--record", &signed]);
@@ -243,7 +255,7 @@ fn released_results_work_with_current_commands() {
         let commission = at("signed/election/election.toml");
         let run =
             run_ok(["verify", &signed, "--inputs", &election, "--commission", &commission, "--require-certified"]);
-        assert!(run.stdout.contains("Signed by 5 of 7"), "{}", run.stdout);
+        assert!(run.stdout.contains_like("@signatures-enough(signed=5, members=7)"), "{}", run.stdout);
         assert_eq!(fs::read(at("signed/result/record.json")).unwrap(), record);
 
         let later = at("lists-2004/election/election.toml");

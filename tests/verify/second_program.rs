@@ -4,6 +4,8 @@
 
 use std::path::Path;
 
+use saylau_testing::Like;
+
 use crate::node::{run, script};
 use crate::program::{saylau, saylau_in};
 
@@ -44,7 +46,7 @@ fn stored_majilis_lot_verifies() {
     let folder = super::released::released("32fabe17");
     let [result, election] = ["result", "election"].map(|name| folder.path().join("32fabe17/majilis-tie").join(name));
     let run = saylau(["verify".as_ref(), result.as_os_str(), "--inputs".as_ref(), election.as_os_str()]);
-    assert!(run.code == Some(0) && run.stdout.contains("A lot settled the tie"), "{}{}", run.stdout, run.stderr);
+    assert!(run.code == Some(0) && run.stdout.contains_like("@stand-lot()"), "{}{}", run.stdout, run.stderr);
     let Some(mut command) = script("verify.mjs") else { return };
     let output = command.arg(&result).output().unwrap();
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));

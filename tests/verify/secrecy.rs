@@ -4,6 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::program::{Run, saylau};
+use saylau_testing::Like;
 use tempfile::TempDir;
 
 const LISTS: &str = r#"
@@ -60,8 +61,8 @@ fn later_result_does_not_reveal_hidden_row() {
     let morning = village(&scratch, "morning", "", rows);
     for run in [merged(&morning, &out), saylau([Path::new("certify"), &morning, Path::new("--out"), &out])] {
         assert_eq!(run.code, Some(2), "{}", run.stdout);
-        assert!(run.stderr.contains("how station `002` voted"), "{}", run.stderr);
-        assert!(run.stderr.contains("`together = [[\"002\",\"004\"]]`"), "{}", run.stderr);
+        assert!(run.stderr.contains_like("@results-reveal-votes(stations=002)"), "{}", run.stderr);
+        assert!(run.stderr.contains_like("@hint-merge-same-stations(list=[[\"002\",\"004\"]])"), "{}", run.stderr);
     }
     // Follow the message's advice exactly.
     let morning = village(&scratch, "morning", "[secrecy]\ntogether = [[\"002\",\"004\"]]\n", rows);
@@ -81,7 +82,12 @@ fn late_small_station_is_not_revealed_by_earlier_result() {
     let rows = "001,90,1,50,39\n002,2,0,1,1\n003,90,1,39,50\n";
     let run = merged(&village(&scratch, "late", "", rows), &night);
     assert_eq!(run.code, Some(2), "{}", run.stdout);
-    assert!(run.stderr.contains("how station `002` voted") && run.stderr.contains("arrived after"), "{}", run.stderr);
+    assert!(
+        run.stderr.contains_like("@results-reveal-votes(stations=002)")
+            && run.stderr.contains_like("@secrecy-late-protocol()"),
+        "{}",
+        run.stderr
+    );
     // Nothing is replaced in another folder, but `verify --former` reports the leak.
     let digest = saylau_record::digest::sha256(&fs::read(night.join("record.json")).unwrap());
     let late = village(&scratch, "late", "", rows);
@@ -90,7 +96,7 @@ fn late_small_station_is_not_revealed_by_earlier_result() {
     assert_eq!(merged(&late, &morning).code, Some(0));
     let run = saylau([Path::new("verify"), &morning, Path::new("--former"), &night]);
     assert_eq!(run.code, Some(1), "{}", run.stdout);
-    assert!(run.stdout.contains("station `002`"), "{}", run.stdout);
+    assert!(run.stdout.contains_like("@found-station-votes(stations=002)"), "{}", run.stdout);
 }
 
 #[test]

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
 use crate::program::{Run, command, fixtures, saylau};
+use saylau_testing::Like;
 use serde_json::json;
 use tempfile::TempDir;
 
@@ -99,36 +100,36 @@ fn four_of_seven_suffice_and_three_do_not() {
     let before = own_files(&out);
     let unsigned = required(&out);
     assert_eq!(unsigned.code, Some(1));
-    assert!(unsigned.stdout.contains("expected 4 member signatures, found 0"), "{}", unsigned.stdout);
+    assert!(
+        unsigned.stdout.contains_like("@check-difference(expected=@expected-signature-count(must_sign=4), found=0)"),
+        "{}",
+        unsigned.stdout
+    );
     assert_eq!(verify(&out).code, Some(0), "a result that is not signed yet is no false one");
     signed_by(&out, &["aigul", "bolat", "elena"]);
     assert_eq!(required(&out).code, Some(1));
     let three = verify(&out);
     assert_eq!(three.code, Some(0));
-    assert!(
-        three.stdout.contains("Signed by 3 of 7 members; 4 must sign. These keys come from the result itself"),
-        "{}",
-        three.stdout
-    );
+    assert!(three.stdout.contains_like("@signatures-claimed(signed=3, members=7, must=4)"), "{}", three.stdout);
     signed_by(&out, &["galina"]);
     let four = required(&out);
     assert_eq!(four.code, Some(0), "{}", four.stdout);
     for line in [
         "✓ Aigul Sarsenova, chairperson: signed",
-        "✓ Bolat Nurlanov, deputy chairperson: signed",
+        "✓ Bolat Nurlanov, @role-deputy(): signed",
         "✓ Galina Orlova, secretary: signed",
-        "– Daniyar Kassymov, member: not signed",
+        "– Daniyar Kassymov, member: @desk-not-signed()",
         "✓ Yelena Kim, member: signed",
-        "· Ivan Petrenko, member: signs by hand",
-        "Signed by 4 of 7 members of the commission that you named; 4 must sign. Sufficient.",
+        "· Ivan Petrenko, member: @commission-no-key()",
+        "@signatures-enough(signed=4, members=7, must=4)",
     ] {
-        assert!(four.stdout.contains(line), "{line}: {}", four.stdout);
+        assert!(four.stdout.contains_like(line), "{line}: {}", four.stdout);
     }
     let changed = own_files(&out).into_iter().zip(before).filter(|(now, before)| now != before);
     let changed: Vec<_> = changed.map(|((path, _), _)| path.file_name().unwrap().to_owned()).collect();
     assert_eq!(changed, ["outputs.sha256", "report.html"], "the page says who signed, and nothing else is touched");
     let page = fs::read_to_string(out.join("report.html")).unwrap();
-    assert!(page.contains("4 have signed so far."));
+    assert!(page.contains_like("@commission-must-sign(signed=4)"));
     let inputs = election().to_str().unwrap().to_owned();
     let all =
         verify_with_commission(&out, &election().join("election.toml"), &["--require-certified", "--inputs", &inputs]);
@@ -141,7 +142,7 @@ fn keys_from_result_alone_are_not_trusted() {
     signed_by(&out, &["aigul", "bolat", "elena", "galina"]);
     let alone = saylau([Path::new("verify"), &out, Path::new("--require-signatures")]);
     assert_eq!(alone.code, Some(1));
-    assert!(alone.stdout.contains("pass them with --commission"), "{}", alone.stdout);
+    assert!(alone.stdout.contains_like("@expected-independent-keys()"), "{}", alone.stdout);
     // A forger keeps the names but substitutes other keys.
     let real = fs::read_to_string(election().join("election.toml")).unwrap();
     let published = scratch.path().join("published.toml");
@@ -154,7 +155,7 @@ fn keys_from_result_alone_are_not_trusted() {
     // Files inside the result are controlled by its author.
     let own = verify_with_commission(&out, &out.join("signatures/allowed_signers"), &["--members", "7"]);
     assert_eq!(own.code, Some(2));
-    assert!(own.stderr.contains("is inside a result"), "{}", own.stderr);
+    assert!(own.stderr.contains_like("@keys-inside-result()"), "{}", own.stderr);
 }
 
 #[test]
@@ -201,7 +202,11 @@ fn file_names_and_key_lists_cannot_spoof_output() {
     let keys = fs::read_to_string(signatures.join("allowed_signers")).unwrap();
     fs::write(&list, keys.replacen("namespaces=", "valid-after=\"\u{1b}[2J\",namespaces=", 1)).unwrap();
     let run = verify_with_commission(&out, &list, &["--members", "7"]);
-    assert!(run.code == Some(2) && run.stderr.contains("`<U+001B>[2J` is not a timestamp"), "{:?}", run.stderr);
+    assert!(
+        run.code == Some(2) && run.stderr.contains_like("@invalid-timestamp(value=<U+001B>[2J)"),
+        "{:?}",
+        run.stderr
+    );
 }
 
 #[test]
@@ -221,7 +226,7 @@ fn commission_can_be_given_by_digest_or_key_list() {
     // Of nine members five are a majority.
     assert_eq!(verify_with_commission(&out, &list, &["--require-signatures", "--members", "9"]).code, Some(1));
     let unsaid = verify_with_commission(&out, &list, &[]);
-    assert!(unsaid.code == Some(2) && unsaid.stderr.contains("--members"), "{}", unsaid.stderr);
+    assert!(unsaid.code == Some(2) && unsaid.stderr.contains_like("@key-list-needs-members()"), "{}", unsaid.stderr);
 }
 
 #[test]
@@ -240,7 +245,8 @@ fn sign_requires_matching_digest() {
     let signed = sign(&groups.join(" "));
     assert_eq!(signed.code, Some(0), "{}", signed.stderr);
     assert!(
-        signed.stdout.contains("Party A wins 6 of the 10 seats") && signed.stdout.contains(&digest),
+        signed.stdout.contains_like("@headline-seats(option=Party A, seats=6, all=10)")
+            && signed.stdout.contains(&digest),
         "{}",
         signed.stdout
     );
@@ -320,7 +326,7 @@ fn duplicate_and_foreign_signatures_are_reported() {
     fs::copy(signatures.join("aigul.sig"), signatures.join("zz.sig")).unwrap();
     let run = required(&out);
     assert_eq!(run.code, Some(1), "three members and a repetition are not four");
-    assert!(run.stdout.contains("zz.sig: another signature of Aigul Sarsenova: not counted"), "{}", run.stdout);
+    assert!(run.stdout.contains_like("zz.sig: @signatures-repeated(name=Aigul Sarsenova)"), "{}", run.stdout);
     assert_eq!(verify(&out).code, Some(0), "a repetition says nothing false");
     if let Some(made) =
         ssh_keygen(scratch.path(), Some("stranger"), &["-Y", "sign", "-n", "saylau"], &out.join("record.json"))
@@ -328,7 +334,7 @@ fn duplicate_and_foreign_signatures_are_reported() {
         fs::write(signatures.join("observer.sig"), made.stdout).unwrap();
         let run = required(&out);
         assert_eq!(run.code, Some(1));
-        assert!(run.stdout.contains("observer.sig: by a key that belongs to no member, SHA256:"), "{}", run.stdout);
+        assert!(run.stdout.contains_like("observer.sig: @signatures-foreign(key=SHA256:[..])"), "{}", run.stdout);
         assert_eq!(verify(&out).code, Some(0), "a stranger's signature is no false one");
     }
 }
@@ -352,21 +358,21 @@ fn invalid_signature_fails_verification() {
     ]);
     assert_eq!(other_run.code, Some(0), "{}", other_run.stderr);
     let run = sign(&other, "--key", &key("zhanar"));
-    let warning = "It is a what-if under the version “1998” of the law";
-    assert!(run.code == Some(0) && run.stdout.contains(warning), "{}{}", run.stdout, run.stderr);
+    let warning = "@standing-what-if(name=1998)";
+    assert!(run.code == Some(0) && run.stdout.contains_like(warning), "{}{}", run.stdout, run.stderr);
     let of_other = fs::read_to_string(other.join("signatures/zhanar.sig")).unwrap();
     let long = "A".repeat((1 << 20) + 1);
     let cases = [
-        ("zhanar.sig", of_other.as_str(), "a signature of something else"),
-        ("zhanar.sig", "", "without a signature header"),
-        ("zhanar.sig", &true_one[..200], "without its closing line"),
+        ("zhanar.sig", of_other.as_str(), "@found-wrong-signature()"),
+        ("zhanar.sig", "", "@found-no-signature-header()"),
+        ("zhanar.sig", &true_one[..200], "@found-truncated-signature()"),
         ("zhanar.sig", &true_one.replacen('A', "B", 1), "signature"),
-        ("zhanar.sig", &long, "something that is not a signature"),
-        ("note", "a word", "something that is not a signature"),
-        ("note.txt", "a word", "note.txt.sig beside it"),
-        ("note.txt.sig", &true_one, "note.txt beside it"),
-        ("allowed_signers", "zhanar ssh-ed25519 AAAA\n", "the signers of the record"),
-        (".hidden.sig", &true_one, "something that is not a signature"),
+        ("zhanar.sig", &long, "@found-non-signature()"),
+        ("note", "a word", "@found-non-signature()"),
+        ("note.txt", "a word", "@expected-companion-file(missing=note.txt.sig)"),
+        ("note.txt.sig", &true_one, "@expected-companion-file(missing=note.txt)"),
+        ("allowed_signers", "zhanar ssh-ed25519 AAAA\n", "@expected-record-signers()"),
+        (".hidden.sig", &true_one, "@found-non-signature()"),
     ];
     for (name, content, reason) in cases {
         let path = signatures.join(name);
@@ -374,7 +380,11 @@ fn invalid_signature_fails_verification() {
         fs::write(&path, content).unwrap();
         let run = verify(&out);
         assert_eq!(run.code, Some(1), "{name}: {}", run.stdout);
-        assert!(run.stdout.contains(&format!("signatures/{name}: ")) && run.stdout.contains(reason), "{}", run.stdout);
+        assert!(
+            run.stdout.contains(&format!("signatures/{name}: ")) && run.stdout.contains_like(reason),
+            "{}",
+            run.stdout
+        );
         match before {
             Some(bytes) => fs::write(&path, bytes).unwrap(),
             None => fs::remove_file(&path).unwrap(),
@@ -396,7 +406,7 @@ fn altered_record_invalidates_signatures() {
     fs::write(out.join("record.json"), changed).unwrap();
     let run = verify(&out);
     assert_eq!(run.code, Some(1));
-    assert!(run.stdout.contains("signatures/aigul.sig: NOT COUNTED"), "{}", run.stdout);
+    assert!(run.stdout.contains_like("signatures/aigul.sig: @signatures-wrong()"), "{}", run.stdout);
 }
 
 #[test]
@@ -408,8 +418,12 @@ fn dissent_is_signed_but_not_counted_as_signature() {
     assert_eq!(run.code, Some(0), "{}", run.stderr);
     let run = verify(&out);
     assert_eq!(run.code, Some(0), "{}", run.stdout);
-    assert!(run.stdout.contains("signatures/galina.txt: dissenting opinion of Galina Orlova"), "{}", run.stdout);
-    assert!(run.stdout.contains("Signed by 0 of 7 members"), "{}", run.stdout);
+    assert!(
+        run.stdout.contains_like("signatures/galina.txt: @signatures-dissent(name=Galina Orlova)"),
+        "{}",
+        run.stdout
+    );
+    assert!(run.stdout.contains_like("@signatures-claimed(signed=0, members=7)"), "{}", run.stdout);
     // Appending a byte invalidates the opinion's signature. Signing again restores it.
     let placed = out.join("signatures/galina.txt");
     let text = fs::read_to_string(&placed).unwrap();
@@ -425,7 +439,7 @@ fn dissent_is_signed_but_not_counted_as_signature() {
     // The opinion of another record.
     fs::write(&placed, text.replace(char::is_numeric, "0")).unwrap();
     let run = verify(&out);
-    assert!(run.stdout.contains("expected an opinion that names this record"), "{}", run.stdout);
+    assert!(run.stdout.contains_like("@check-difference(expected=@expected-opinion-digest())"), "{}", run.stdout);
 }
 
 #[test]
@@ -433,7 +447,7 @@ fn unusable_key_is_rejected_with_hint() {
     let (scratch, out) = certified();
     let stranger = sign(&out, "--key", &key("stranger"));
     assert_eq!(stranger.code, Some(2));
-    assert!(stranger.stderr.contains("does not belong to a commission member"), "{}", stranger.stderr);
+    assert!(stranger.stderr.contains_like("@key-not-of-member()"), "{}", stranger.stderr);
     let broken = scratch.path().join("broken");
     fs::write(&broken, "-----BEGIN OPENSSH PRIVATE KEY-----\nAAAA\n-----END OPENSSH PRIVATE KEY-----\n").unwrap();
     for file in [broken, election().join("election.toml"), scratch.path().join("nothing")] {
@@ -445,8 +459,8 @@ fn unusable_key_is_rejected_with_hint() {
     without_openssh.env("PATH", scratch.path()).arg("sign").arg(&out).arg("--key").arg(key("locked"));
     let locked = Run::from(without_openssh.output().unwrap());
     assert_eq!(locked.code, Some(2));
-    assert!(locked.stderr.contains("install OpenSSH"), "{}", locked.stderr);
-    assert!(locked.stderr.contains("--add"), "{}", locked.stderr);
+    assert!(locked.stderr.contains_like("@ssh-keygen-required()"), "{}", locked.stderr);
+    assert!(locked.stderr.contains_like("@ssh-keygen-required()"), "{}", locked.stderr);
     assert!(!out.join("signatures").exists(), "nothing was written");
 }
 
@@ -458,16 +472,22 @@ fn sign_requires_valid_result_with_commission() {
     fs::write(&results, rows.replacen("360", "361", 1)).unwrap();
     let run = sign(&out, "--key", &key("aigul"));
     assert_eq!(run.code, Some(2));
-    assert!(run.stderr.contains("does not verify"), "{}", run.stderr);
+    assert!(run.stderr.contains_like("@reason-not-verified()"), "{}", run.stderr);
     let plain = scratch.path().join("plain");
     let election = fixtures().join("history/majilis-2004-lists");
     assert_eq!(saylau([Path::new("certify"), &election, Path::new("--out"), &plain]).code, Some(0));
     let run = sign(&plain, "--key", &key("aigul"));
     assert_eq!(run.code, Some(2));
-    assert!(run.stderr.contains("names no commission"), "{}", run.stderr);
+    assert!(run.stderr.contains_like("@result-without-commission()"), "{}", run.stderr);
     let run = required(&plain);
     assert_eq!(run.code, Some(1), "nobody can have signed it");
-    assert!(run.stdout.contains("commission: expected the commission that you named, found nothing"), "{}", run.stdout);
+    assert!(
+        run.stdout.contains_like(
+            "@check-difference(place=[..]commission, expected=@expected-given-commission(), found=nothing)"
+        ),
+        "{}",
+        run.stdout
+    );
 }
 
 #[test]
@@ -476,7 +496,7 @@ fn signed_result_is_not_replaced() {
     signed_by(&out, &["aigul"]);
     let run = saylau([Path::new("certify"), &election(), Path::new("--out"), &out]);
     assert_eq!(run.code, Some(2));
-    assert!(run.stderr.contains("is a signed result"), "{}", run.stderr);
+    assert!(run.stderr.contains_like("@result-is-signed()"), "{}", run.stderr);
     assert_eq!(verify(&out).code, Some(0));
 }
 

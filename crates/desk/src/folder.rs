@@ -342,6 +342,7 @@ mod tests {
     use jiff::civil::date;
     use saylau_job::{ElectionSetup, NewContest, NewOption, NewStation};
     use saylau_tally::Kind;
+    use saylau_testing::Like;
 
     use super::*;
 
@@ -378,6 +379,11 @@ mod tests {
         assert_eq!(definition.sheets().count(), 4);
 
         let invalid = ElectionSetup { stations: vec![station("001", "3")], ..setup };
-        assert!(load_from_texts(&invalid.files()).unwrap_err().to_string().contains("there is no constituency `3`"));
+        assert!(
+            load_from_texts(&invalid.files())
+                .unwrap_err()
+                .to_string()
+                .contains_like("@constituency-not-in-contest(name=3)")
+        );
     }
 }

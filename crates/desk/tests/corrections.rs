@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use saylau_testing::Like;
+
 use crate::Desk;
 use crate::lot::assert_results_verify;
 use crate::replacement::first_result;
@@ -15,7 +17,7 @@ fn secretary_confirms_a_correction_from_the_chair() {
     let [mut chair, mut secretary] = first_result(&desk, &["1", "2"]);
     propose(&mut chair, "1", "on_list", "201");
     let page = secretary.get("/correct");
-    assert!(chair.send(&page, "/confirm", &[]).body.contains("your own correction"));
+    assert!(chair.send(&page, "/confirm", &[]).body.contains_like("@desk-error-own-correction()"));
     assert_eq!(secretary.post("/confirm", &[("number", "0"), ("new", "201"), ("slip", &desk.code)]).status, 422);
     assert_eq!(secretary.send(&page, "/confirm", &[]).status, 303);
     assert_eq!(chair.post("/certify", &[]).status, 303);
@@ -47,7 +49,7 @@ fn only_the_proposer_withdraws_a_correction() {
     assert_eq!(secretary.send(&page, "/withdraw", &[]).status, 303);
     assert!(secretary.get("/").body.contains("href=\"/protocol\""));
     assert_eq!(secretary.get("/log").body.matches("correction withdrawn").count(), 2);
-    assert!(secretary.get("/protocol").body.contains("A is elected"));
+    assert!(secretary.get("/protocol").body.contains_like("@headline-elected(option=A)"));
 }
 
 #[test]
@@ -56,12 +58,15 @@ fn missing_documents_are_explained() {
     let desk = Desk::start(folder.path(), "0");
     let [mut chair, _] = set_up_small(&desk, "maslikhat", "1; A\n1; B", "1; School; 200; 1");
     for (path, message) in [
-        ("/protocol", "not certified"),
-        ("/protocol.pdf", "not certified"),
-        ("/changes", "no earlier result"),
-        ("/sheet?station=9&contest=maslikhat", "no such station"),
+        ("/protocol", "@desk-error-not-certified()"),
+        ("/protocol.pdf", "@desk-error-not-certified()"),
+        ("/changes", "@desk-error-no-earlier-result()"),
+        ("/sheet?station=9&contest=maslikhat", "@desk-error-unknown-sheet()"),
     ] {
         let page = chair.get(path);
-        assert!(page.status == 200 && page.body.contains(message) && page.body.contains("<nav>"), "{path}: {page:?}");
+        assert!(
+            page.status == 200 && page.body.contains_like(message) && page.body.contains("<nav>"),
+            "{path}: {page:?}"
+        );
     }
 }

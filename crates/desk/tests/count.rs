@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use saylau_testing::{Like, assert_in_order};
+
 use crate::Desk;
 use crate::browser::Browser;
 use crate::end_to_end::{receive, set_up};
@@ -22,32 +24,36 @@ fn count_station(typists: &mut [Browser; 2], station: &str, contest: &str, lines
     }
 }
 
-/// Asserts that `page` contains all these texts in order.
-#[track_caller]
-fn assert_in_order(page: &str, all: &[&str]) {
-    all.iter().fold(page, |rest, text| rest.split_once(text).unwrap_or_else(|| panic!("no `{text}` in {page}")).1);
-}
-
 #[test]
 fn outcome_is_open_while_missing_voters_reach_the_lead() {
     // A has 60 votes and B 39, so 21 more for B make a tie.
     for (voters, text, is_open) in [
-        ("20", "The remaining registered voters (20) cannot change the outcome.", false),
-        ("21", "The remaining voters (21) can still change the outcome.", true),
-        ("", "It is not known whether the missing stations can change the outcome.", true),
+        ("20", "@desk-count-cannot-change(voters=20)", false),
+        ("21", "@desk-count-can-change(voters=21)", true),
+        ("", "@desk-count-unknown()", true),
     ] {
         let folder = tempfile::tempdir().unwrap();
         let desk = Desk::start(folder.path(), "0");
         let mut both =
             set_up_small(&desk, "maslikhat", "1; A\n1; B", &format!("1; School; 200; 1\n2; Farm; {voters}; 1"));
-        assert_in_order(&both[1].get("/count").body, &["Stations counted: 0 of 2", "no station has reported"]);
+        assert_in_order(
+            &both[1].get("/count").body,
+            &["@desk-count-stations(counted=0, total=2)", "@leads-not-reported()"],
+        );
         count_station(&mut both, "1", "maslikhat", &CONSISTENT);
         let [mut chair, mut secretary] = both;
-        let lead = "A leads with 60 votes, 21 ahead of B.";
+        let lead = "@leads(leader=A, votes=60, ahead=21, second=B)";
         let count = secretary.get("/count").body;
         assert_in_order(
             &count,
-            &["Stations counted: 1 of 2", "<td>60</td>", "<td>39</td>", lead, "Not counted: station No. 2.", text],
+            &[
+                "@desk-count-stations(counted=1, total=2)",
+                "<td>60</td>",
+                "<td>39</td>",
+                lead,
+                "@desk-count-missing-one(station=No. 2)",
+                text,
+            ],
         );
         assert_eq!(count.contains("elected"), !is_open, "{count}");
         let hall = secretary.get("/hall").body;
@@ -57,15 +63,21 @@ fn outcome_is_open_while_missing_voters_reach_the_lead() {
         let page = chair.get("/close");
         assert_in_order(
             &page.body,
-            &["On the current figures: ", text, "action=\"/without\"", "value=\"maslikhat 2\" checked"],
+            &["@desk-count-current-outcome()", text, "action=\"/without\"", "value=\"maslikhat 2\" checked"],
         );
         assert_eq!(page.body.contains("id=\"could-turn\""), is_open);
         assert_eq!(chair.send(&page, "/without", &[("sheet", "maslikhat 2"), ("reason", "snow")]).status, 303);
         // The station is no longer expected, but its voters could still matter.
-        assert_in_order(&chair.get("/close").body, &["Stations counted: 1 of 2", text, "action=\"/close\""]);
+        assert_in_order(
+            &chair.get("/close").body,
+            &["@desk-count-stations(counted=1, total=2)", text, "action=\"/close\""],
+        );
         assert!(!secretary.get("/hall").body.contains("elected"));
         close_and_certify(&mut chair);
-        assert_in_order(&secretary.get("/hall").body, &["Certified result", "elected", "Not counted: station No. 2."]);
+        assert_in_order(
+            &secretary.get("/hall").body,
+            &["Certified result", "elected", "@desk-count-missing-one(station=No. 2)"],
+        );
         let page = chair.get("/close");
         assert_eq!(chair.send(&page, "/reopen", &[("reason", "it came")]).status, 303);
         assert!(!secretary.get("/hall").body.contains("elected"));
@@ -77,10 +89,13 @@ fn roles_restrict_pages_and_forms() {
     let folder = tempfile::tempdir().unwrap();
     let desk = Desk::start(folder.path(), "0");
     let [_, mut secretary, mut typist] = set_up(&desk);
-    let refused = "Your role does not allow this.";
+    let refused = "@desk-error-forbidden()";
     for path in ["/count", "/hall", "/close", "/without", "/sheet?station=001&contest=maslikhat", "/log"] {
         let page = typist.get(path).body;
-        assert!(page.contains(refused) && !page.contains("Stations counted") && !page.contains("/count"), "{path}");
+        assert!(
+            page.contains_like(refused) && !page.contains_like("@desk-count-stations()") && !page.contains("/count"),
+            "{path}"
+        );
     }
     assert_eq!(typist.get("/hall/now").body, "nobody");
     let of_the_chair =
@@ -90,7 +105,7 @@ fn roles_restrict_pages_and_forms() {
         for form in forms.split(' ') {
             let code = browser.code.clone();
             let page = browser.post(&format!("/{form}"), &[("slip", &code)]);
-            assert!(page.status == 422 && page.body.contains(refused), "{form}");
+            assert!(page.status == 422 && page.body.contains_like(refused), "{form}");
         }
     }
 }
@@ -106,7 +121,7 @@ fn hall_session_is_separate_and_limited() {
     let before = chair.get("/hall/now").body;
     receive(&mut secretary, "1");
     assert_ne!(chair.get("/hall/now").body, before);
-    assert!(chair.get("/hall").body.contains("Stations counted: 0 of 1"));
+    assert!(chair.get("/hall").body.contains_like("@desk-count-stations(counted=0, total=1)"));
     let mut hall = Browser { cookie: cookie.replace("-hall=", "="), ..Browser::new(&desk.host) };
     for page in [chair.get("/count"), hall.get("/count"), hall.get("/")] {
         assert!(page.body.contains("name=\"code\""), "{}", page.body);
@@ -126,7 +141,11 @@ fn form_with_stale_figures_is_rejected() {
     assert_eq!(stale.status, 422);
     assert_in_order(
         &stale.body,
-        &["The figures have changed", "B leads with 102 votes, 6 ahead of A.", "can still change"],
+        &[
+            "@desk-error-figures-changed()",
+            "@leads(leader=B, votes=102, ahead=6, second=A)",
+            "@desk-count-can-change()",
+        ],
     );
     assert_eq!(both[0].send(&stale, "/without", &without).status, 303);
 }
@@ -143,8 +162,8 @@ fn winner_behind_against_all_is_flagged() {
         &[&consistent_with(&[("A", "21"), ("B", "16")])[..], &[("Against all", "62")]].concat(),
     );
     let [mut chair, _] = both;
-    let text = "More votes were cast against all, 62, than for the leading candidate, A, with 21.";
-    assert_in_order(&chair.get("/close").body, &[text, "not by a built-in law", "action=\"/close\""]);
+    let text = "@step-against-all-leads(votes=62, option=A, option_votes=21)";
+    assert_in_order(&chair.get("/close").body, &[text, "@desk-close-own-rule()", "action=\"/close\""]);
     assert_in_order(&chair.get("/hall").body, &[text]);
     close_and_certify(&mut chair);
     let result = chair.get("/result/report.html").body;
@@ -162,7 +181,10 @@ fn hall_shows_runoff_and_sums_minor_candidates() {
     let mut both = set_up_small(&desk, "president", &format!("A\nB\n{}", others.join("\n")), "1; School; 200");
     let lines = [&consistent_with(&[("A", "42"), ("B", "30")])[..], &others.map(|name| (name, "3"))].concat();
     count_station(&mut both, "1", "president", &lines);
-    assert_in_order(&both[0].get("/hall").body, &["All others</th><td>9</td>", "A leads", "there is a runoff"]);
+    assert_in_order(
+        &both[0].get("/hall").body,
+        &["All others</th><td>9</td>", "@leads(leader=A)", "@desk-hall-runoff()"],
+    );
 }
 
 #[test]
@@ -176,7 +198,7 @@ fn three_contests_are_counted_together() {
     let unfit = chair.post("/begin", &[&fields[..], &[("seats1", "2"), ("seats3", "0")]].concat()).body;
     assert_in_order(
         &unfit,
-        &["paper 1: the number of seats is fixed", "paper 2: enter the number", "paper 3: enter the number"],
+        &["@desk-setup-fixed-seats(ballot=1)", "@desk-setup-no-seats(ballot=2)", "@desk-setup-no-seats(ballot=3)"],
     );
     let done = chair.post("/begin", &[&fields[..], &[("seats2", "10"), ("seats3", "2")]].concat());
     assert_eq!(done.status, 303, "{}", done.body);
@@ -191,7 +213,10 @@ fn three_contests_are_counted_together() {
         &[&consistent_with(&[("A", "50"), ("B", "9")])[..], &[("C", "40")]].concat(),
     );
     // The quota is 9.9 votes. A has 6 full quotas, and B has 3 and the larger remainder.
-    assert_in_order(&both[0].get("/count").body, &["The seats go to A", "6", "B", "4", "A and C are elected."]);
+    assert_in_order(
+        &both[0].get("/count").body,
+        &["@outcome-seats(list=A[..]6[..]B[..]4)", "@outcome-elected(options=A and C, options-plural=other)"],
+    );
     assert!(!both[0].get("/count").body.contains("election.toml"));
     let page = both[0].get("/stations");
     assert_eq!(both[0].send(&page, "/stations", &[("stations", "2; Club; 300; 1")]).status, 303);
@@ -206,7 +231,7 @@ fn setup_rejects_contest_without_a_rule() {
     let fields = [&setup_fields("referendum", "Yes\nNo", "1; School; 200")[..], &[("checked", "yes")]].concat();
     let page = desk.browser(&desk.code).post("/begin", &fields);
     assert_eq!(page.status, 422);
-    assert!(page.body.contains("paper 1: Saylau has no rule") && !page.body.contains("--law"), "{}", page.body);
+    assert!(page.body.contains_like("@desk-setup-no-rule(ballot=1)") && !page.body.contains("--law"), "{}", page.body);
 }
 
 #[test]
@@ -231,8 +256,8 @@ fn stale_table_is_neither_shown_nor_certified() {
     assert_eq!(chair.post("/close", &[("slip", &desk.code)]).status, 500);
     let refused = chair.post("/certify", &[]);
     assert!(refused.status == 500 && !folder.path().join("result-1").exists(), "{}", refused.body);
-    assert_in_order(&refused.body, &["The votes cannot be counted:", "protocols-maslikhat.csv"]);
-    assert!(!refused.body.contains("A leads"));
+    assert_in_order(&refused.body, &["@desk-count-failed()", "protocols-maslikhat.csv"]);
+    assert!(!refused.body.contains_like("@leads(leader=A)"));
     fs::set_permissions(&table, writable).unwrap();
     assert_eq!(chair.post("/certify", &[]).status, 303);
     assert_in_order(&chair.get("/protocol").body, &["B is elected"]);

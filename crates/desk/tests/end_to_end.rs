@@ -4,6 +4,8 @@ use std::fs;
 use std::path::Path;
 use std::process::{Command, Output};
 
+use saylau_testing::Like;
+
 use crate::browser::{Browser, Page};
 use crate::{Desk, PROGRAM};
 
@@ -80,7 +82,11 @@ pub(crate) fn set_up(desk: &Desk) -> [Browser; 3] {
     let incomplete = chair.send(&page, "/begin", &fields[..7]);
     assert!(incomplete.status == 422 && incomplete.body.contains("School No 12"), "the input is kept");
     let shown = chair.send(&page, "/begin", &fields);
-    assert!(shown.status == 200 && shown.body.contains("Stations: 12, voters: 6,000"), "{}", shown.body);
+    assert!(
+        shown.status == 200 && shown.body.contains_like("@desk-review-stations(stations=12, voters=6,000)"),
+        "{}",
+        shown.body
+    );
     let done = chair.send(&page, "/begin", &[&fields[..], &[("checked", "yes")]].concat());
     assert_eq!(done.status, 303, "{}", done.body);
     let codes = chair.issue_codes("");
@@ -101,7 +107,7 @@ fn misread(first: &mut Browser, second: &mut Browser, third: &mut Browser, stati
     let done = send(second, &prompt, &typed);
     assert_eq!((done.status, done.header("Location")), (303, format!("/?done={station}").as_str()));
     let again = second.get(&format!("/type?station={station}")).body;
-    assert!(again.contains("You have already typed this protocol"), "the difference is not revealed");
+    assert!(again.contains_like("@desk-error-already-entered()"), "the difference is not revealed");
 
     let page = third.get(&format!("/type?station={station}"));
     assert_eq!(page.body.matches("inputmode").count(), 1, "one line differs");
@@ -116,15 +122,18 @@ fn send_back(chair: &mut Browser, secretary: &mut Browser, typist: &mut Browser,
         let mut typed = figures(&page, 80);
         typed[4].1 = "102".into();
         let prompt = send(user, &page, &typed);
-        assert!(prompt.body.contains("The box held 102 ballots"), "{}", prompt.body);
+        assert!(prompt.body.contains_like("@finding-boxes-not-accounted(in_boxes=102)"), "{}", prompt.body);
         assert_eq!(send(user, &prompt, &typed).status, 303);
     }
     let query = format!("station={station}&contest=maslikhat");
-    assert!(secretary.get("/").body.contains("Does not add up"));
+    assert!(secretary.get("/").body.contains_like("@desk-board-contradictions()"));
     let page = secretary.get(&format!("/sheet?{query}"));
     let back = secretary.send(&page, "/send-back", &[("reason", "count the ballots in the box again")]);
     let slip = secretary.get(back.header("Location")).body;
-    assert!(slip.contains("The box held 102 ballots") && slip.contains("count the ballots in the box again"));
+    assert!(
+        slip.contains_like("@finding-boxes-not-accounted(in_boxes=102)")
+            && slip.contains("count the ballots in the box again")
+    );
     receive(secretary, station);
     enter_protocol(secretary, station, 80);
     enter_protocol(chair, station, 80);
@@ -168,7 +177,7 @@ fn setup_to_signed_result() {
     drop(desk);
     let desk = Desk::start(&folder, &port);
     assert_eq!(send(&mut typist, &page, &typed).status, 303, "a repeated request succeeds");
-    assert!(typist.get("/type?station=007").body.contains("You have already typed this protocol"), "and counts once");
+    assert!(typist.get("/type?station=007").body.contains_like("@desk-error-already-entered()"), "and counts once");
     assert!(chair.get("/type?station=007").body.contains("value=\"500\""), "the draft is kept");
     enter_protocol(&mut chair, "007", 60);
 
@@ -187,7 +196,7 @@ fn setup_to_signed_result() {
     enter_protocol(&mut typist, "012", 70);
     let page = chair.get("/close");
     let unasked = chair.post("/close", &[("slip", "AAAA-AAAA-AAAA")]);
-    assert!(unasked.status == 422 && unasked.body.contains("Enter the code on your slip"), "closing needs the code");
+    assert!(unasked.status == 422 && unasked.body.contains_like("@desk-error-wrong-code()"), "closing needs the code");
     assert_eq!(chair.send(&page, "/close", &[]).status, 303);
     let page = chair.get("/close");
     let done = chair.send(&page, "/certify", &[]);
@@ -202,7 +211,7 @@ fn setup_to_signed_result() {
     assert!(chair.get("/result/report.html").header("Content-Security-Policy").starts_with("sandbox"));
 
     correct(&mut chair, &mut secretary);
-    assert!(chair.get("/result/report.html").body.contains("This result replaces an earlier one"));
+    assert!(chair.get("/result/report.html").body.contains_like("@decided-replaces()"));
     assert!(chair.get("/changes").body.contains("A. Akhmetov"), "{}", chair.get("/changes").body);
     let record = file(&folder, "result-2/record.json");
     assert!(record.contains("\"replaces\"") && record.contains("recount by act 7"));
@@ -210,7 +219,10 @@ fn setup_to_signed_result() {
 
     sign_twice(&mut chair, &folder);
     let log = secretary.get("/log").body;
-    assert!(log.contains("005 Maslikhat: sent back. count the ballots in the box again"), "{log}");
+    assert!(
+        log.contains_like("@desk-event-send-back(sheet=005 Maslikhat). count the ballots in the box again"),
+        "{log}"
+    );
     drop(desk);
 }
 
@@ -222,7 +234,11 @@ fn correct(chair: &mut Browser, secretary: &mut Browser) {
         let mut done = secretary.send(&page, "/correct", &fields);
         if new == "50" {
             // With one vote fewer, the figures do not add up until the second correction.
-            assert!(done.status == 422 && done.body.contains("make 63."), "{}", done.body);
+            assert!(
+                done.status == 422 && done.body.contains_like("@finding-boxes-not-accounted(accounted=63)"),
+                "{}",
+                done.body
+            );
             done = secretary.send(&done, "/correct", &fields);
         }
         assert_eq!(done.status, 303, "{}", done.body);
@@ -248,7 +264,7 @@ fn sign_twice(chair: &mut Browser, folder: &Path) {
         sign(&result, name);
     }
     let page = chair.get("/close").body;
-    assert!(page.contains("aigul: <b>signed</b>") && page.contains("bolat: not signed"), "{page}");
+    assert!(page.contains("aigul: <b>signed</b>") && page.contains_like("bolat: @desk-not-signed()"), "{page}");
     let election = folder.join("election.toml");
     let (result, inputs, commission) = (result.to_str().unwrap(), folder.to_str().unwrap(), election.to_str().unwrap());
     let output = saylau(&["verify", result, "--inputs", inputs, "--commission", commission, "--require-certified"]);

@@ -3,6 +3,8 @@
 use std::fs;
 use std::process::Command;
 
+use saylau_testing::Like;
+
 use crate::browser::Browser;
 use crate::end_to_end::{COMMISSION, enter_protocol, receive, set_up};
 use crate::scenarios::{self, CONSISTENT, close_and_certify, set_up_small, setup_fields};
@@ -38,7 +40,9 @@ fn missing_stick_is_an_error_and_same_disk_a_warning() {
         let refused = command.output().unwrap();
         let text = String::from_utf8_lossy(&refused.stderr);
         assert!(
-            refused.status.code() == Some(2) && text.starts_with("ошибка: ") && text.contains("нет флешки"),
+            refused.status.code() == Some(2)
+                && text.starts_with("ошибка: ")
+                && text.contains_like("@ru:backup-drive-missing()"),
             "{text}"
         );
         assert!(!stick.join("town").exists());
@@ -47,7 +51,7 @@ fn missing_stick_is_an_error_and_same_disk_a_warning() {
     fs::create_dir(stick.join("town")).unwrap();
     let desk = Desk::run(&mut command);
     let [mut chair, _] = set_up_small(&desk, "maslikhat", "1; A\n1; B", "1; School; 200; 1");
-    assert!(chair.get("/close").body.contains("The backup is on the same disk"));
+    assert!(chair.get("/close").body.contains_like("@desk-backup-same-disk()"));
 }
 
 #[test]
@@ -87,7 +91,7 @@ fn documents_name_the_commission_and_missing_station() {
     let name = "Territorial commission of the town";
     let fields = setup_fields("maslikhat", "7; A\n7; B", "1; School; 200; 7\n2; Farm; 10; 7");
     let fields = [&fields[..], &[("commission-name", name)]].concat();
-    assert!(chair.post("/begin", &fields).body.contains("has a name but no members"));
+    assert!(chair.post("/begin", &fields).body.contains_like("@desk-setup-no-members()"));
     let fields = [&fields[..], &[("commission", "Aigul\nElena\nbolat")]].concat();
     let shown = chair.post("/begin", &fields).body;
     assert!(shown.contains(name) && shown.contains("bolat <small>secretary</small>"), "{shown}");
@@ -127,11 +131,11 @@ fn only_a_members_key_can_sign() {
     for (file, digest, text) in [
         ("a letter".to_owned(), digest.as_str(), "neither a member"),
         (key("stranger"), &digest, "neither a member"),
-        (key("locked"), &digest, "needs a passphrase"),
-        (key("aigul"), "00", "The figures have changed"),
+        (key("locked"), &digest, "@desk-error-locked-key()"),
+        (key("aigul"), "00", "@desk-error-figures-changed()"),
     ] {
         let refused = chair.post("/sign", &[("key", &file), ("digest", digest)]);
-        assert!(refused.status == 422 && refused.body.contains(text), "{}", refused.body);
+        assert!(refused.status == 422 && refused.body.contains_like(text), "{}", refused.body);
     }
     let form = [("key", &*key("aigul")), ("digest", &digest)];
     assert!(
@@ -140,7 +144,7 @@ fn only_a_members_key_can_sign() {
     );
     assert_eq!(chair.post("/sign", &form).status, 303);
     let page = chair.get("/close").body;
-    assert!(page.contains("aigul: <b>signed</b>") && page.contains("bolat: not signed"), "{page}");
+    assert!(page.contains("aigul: <b>signed</b>") && page.contains_like("bolat: @desk-not-signed()"), "{page}");
 
     // The same signature, brought from another computer.
     let signatures = folder.path().join("result-1/signatures");

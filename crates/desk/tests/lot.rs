@@ -6,6 +6,7 @@ use std::path::Path;
 use saylau_record::record::record_at;
 use saylau_report::Unverified;
 use saylau_sources::input::InputPath;
+use saylau_testing::Like;
 
 use crate::Desk;
 use crate::browser::Browser;
@@ -106,7 +107,7 @@ fn lot_applies_while_the_tie_remains() {
     let prompt = chair.post("/certify", &[]);
     let top = prompt.body.split("<table").next().unwrap();
     assert!(
-        prompt.status == 422 && top.contains("1</h2>") && top.contains("A and B are tied, with 30 votes each."),
+        prompt.status == 422 && top.contains("1</h2>") && top.contains_like("@outcome-tied(options=A and B, votes=30)"),
         "{top}"
     );
     assert_eq!(chair.send(&prompt, "/decide", &[("by", "lot")]).status, 422, "nobody was chosen");
@@ -124,24 +125,29 @@ fn lot_applies_while_the_tie_remains() {
 
     correct(&mut chair, &mut secretary, "2", [("C", "39"), ("D", "21")]);
     assert_results_verify(folder, 1);
-    assert!(chair.send(&stale, "/decide", &[("by", "lot"), ("chosen", "A")]).body.contains("part of a result"));
+    assert!(
+        chair.send(&stale, "/decide", &[("by", "lot"), ("chosen", "A")]).body.contains_like("@desk-error-decided()")
+    );
     certify(&mut chair);
     let record = |number: usize| record_at(&folder.join(format!("result-{number}"))).unwrap();
     assert_eq!(record(2).decisions, record(1).decisions);
 
     correct(&mut chair, &mut secretary, "1", [("A", "31"), ("B", "29")]);
-    assert!(chair.get("/close").body.contains("which fell to B, no longer applies"));
+    assert!(chair.get("/close").body.contains_like("@lot-obsolete(chosen=B)"));
     certify(&mut chair);
     assert_eq!((record(3).decisions, record(3).replaces), (Vec::new(), record(2).sha256().ok()));
-    assert!(fs::read_to_string(folder.join("result-3/findings.csv")).unwrap().contains("no longer applies"));
-    assert!(chair.get("/close").body.contains("Void: the corrected figures"));
-    assert!(chair.get("/protocol").body.contains("B is elected"), "the earlier outcome is that of the lot");
+    assert!(fs::read_to_string(folder.join("result-3/findings.csv")).unwrap().contains_like("@lot-obsolete()"));
+    assert!(chair.get("/close").body.contains_like("@desk-decided-void()"));
+    assert!(
+        chair.get("/protocol").body.contains_like("@headline-elected(option=B)"),
+        "the earlier outcome is that of the lot"
+    );
 
     correct(&mut chair, &mut secretary, "1", [("A", "30"), ("B", "30")]);
     certify(&mut chair);
     let protocol = chair.get("/protocol").body;
     assert!(
-        protocol.contains("The outcome differs from that of the replaced result.") && protocol.contains("A is elected")
+        protocol.contains_like("@replaced-outcome-changed()") && protocol.contains_like("@headline-elected(option=A)")
     );
     assert_results_verify(folder, 4);
 }
@@ -181,7 +187,11 @@ fn ruling_needs_body_number_and_date() {
     assert_eq!(chair.post("/close", &[("slip", &desk.code)]).status, 303);
 
     let page = chair.get("/close");
-    assert!(text(&page.body).contains("the most votes win") && !page.body.contains("value=\"lot\""), "{}", page.body);
+    assert!(
+        text(&page.body).contains_like("@word-reading-most-votes()") && !page.body.contains("value=\"lot\""),
+        "{}",
+        page.body
+    );
     let ruling = [
         ("by", "ruling"),
         ("chosen", "most-votes"),
@@ -191,7 +201,7 @@ fn ruling_needs_body_number_and_date() {
     ];
     for missing in ["body", "number", "day"] {
         let rejected = chair.send(&page, "/decide", &[&[(missing, "")][..], &ruling].concat());
-        assert!(rejected.body.contains("Enter the body, the number and the date"), "{missing}");
+        assert!(rejected.body.contains_like("@desk-error-incomplete-ruling()"), "{missing}");
     }
     assert_eq!(chair.send(&page, "/decide", &ruling).status, 303);
     certify(&mut chair);

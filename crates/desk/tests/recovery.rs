@@ -5,6 +5,8 @@ use std::process::Command;
 use std::thread;
 use std::time::Duration;
 
+use saylau_testing::Like;
+
 use crate::end_to_end::{enter_protocol, figures, receive, set_up, sign};
 use crate::{Desk, PROGRAM};
 
@@ -98,21 +100,21 @@ fn desk_continues_from_the_backup() {
     fs::rename(&stick, &away).unwrap();
     fs::write(&stick, "").unwrap();
     enter_protocol(&mut secretary, "001", 60);
-    assert!(chair.get("/").body.contains("Reconnect the USB drive"));
+    assert!(chair.get("/").body.contains_like("@desk-backup-failed()"));
     fs::remove_file(&stick).unwrap();
     fs::rename(&away, &stick).unwrap();
     // The warning disappears without any further action.
-    wait_until(|| !chair.get("/").body.contains("Reconnect the USB drive"));
+    wait_until(|| !chair.get("/").body.contains_like("@desk-backup-failed()"));
     receive(&mut typist, "002");
     let foot = |page: &str| page.split("<footer>").nth(1).unwrap().to_owned();
     let page = chair.get("/").body;
-    assert!(!page.contains("Reconnect the USB drive"));
+    assert!(!page.contains_like("@desk-backup-failed()"));
     drop(desk);
 
     let desk = Desk::start(&stick, "0");
     let there = desk.browser(&desk.code).get("/").body;
     assert_eq!(foot(&there), foot(&page), "the log is the same");
-    assert!(there.contains("1 of 12 counted"), "{there}");
+    assert!(there.contains_like("@desk-board-counted(counted=1, total=12)"), "{there}");
     assert_eq!(
         fs::read(town.join("protocols-maslikhat.csv")).unwrap(),
         fs::read(stick.join("protocols-maslikhat.csv")).unwrap()
@@ -128,5 +130,5 @@ fn desk_continues_from_the_backup() {
         .arg(&stick)
         .output()
         .unwrap();
-    assert!(String::from_utf8_lossy(&both.stderr).contains("another election night, or a newer log"), "{both:?}");
+    assert!(String::from_utf8_lossy(&both.stderr).contains_like("@desk-foreign-log()"), "{both:?}");
 }

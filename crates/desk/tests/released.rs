@@ -3,6 +3,8 @@
 use std::fs;
 use std::path::Path;
 
+use saylau_testing::Like;
+
 use crate::Desk;
 use crate::scenarios::{close_and_certify, enter_protocol};
 
@@ -25,7 +27,7 @@ fn first_release_folder_can_be_continued() {
         }
         let mut chair = desk.browser(&desk.code);
         let page = chair.get("/").body;
-        assert!(page.contains("2 of 2 counted"), "{page}");
+        assert!(page.contains_like("@desk-board-counted(counted=2, total=2)"), "{page}");
         let page = chair.get("/close");
         let done = chair.send(&page, "/reopen", &[("reason", "a paper came late")]);
         assert_eq!(done.status, 303, "{}", done.body);
@@ -61,12 +63,12 @@ fn released_results_can_be_shown_and_replaced() {
         let mut chair = desk.browser(&desk.code);
         for path in ["/hall", "/protocol"] {
             let page = chair.get(path).body;
-            assert!(page.contains("A. Akhmetov is elected"), "{release}: {page}");
+            assert!(page.contains_like("@headline-elected(option=A. Akhmetov)"), "{release}: {page}");
         }
         let page = chair.get("/close");
         assert_eq!(chair.send(&page, "/reopen", &[("reason", "a paper came late")]).status, 303);
         close_and_certify(&mut chair);
-        assert!(chair.get("/result/report.html").body.contains("This result replaces an earlier one"), "{release}");
+        assert!(chair.get("/result/report.html").body.contains_like("@decided-replaces()"), "{release}");
     }
 }
 
@@ -78,14 +80,19 @@ fn entry_from_release_0_2_can_be_completed() {
         let desk = Desk::start(folder.path(), "0");
         let mut chair = desk.browser(&desk.code);
         let page = chair.get("/close");
-        assert!(page.body.contains("Aigul: <b>signed</b>") && page.body.contains("(400) could have changed"));
+        assert!(
+            page.body.contains("Aigul: <b>signed</b>")
+                && page.body.contains_like("@desk-count-could-change(voters=400)")
+        );
         assert_eq!(chair.send(&page, "/reopen", &[("reason", "station 003 is read again")]).status, 303);
         let lines = ["on_list", "received", "issued", "unused", "in_boxes", "invalid", "A. Akhmetov", "B. Berik"];
         let figures = ["400", "400", "252", "148", "252", "2", "100", "150"];
         enter_protocol(&mut chair, "003", &lines.into_iter().zip(figures).collect::<Vec<_>>());
         // 40 + 80 + 150 votes against 60 + 90 + 100.
-        assert!(chair.get("/count").body.contains("B. Berik leads with 270 votes, 20 ahead of A. Akhmetov."));
+        assert!(
+            chair.get("/count").body.contains_like("@leads(leader=B. Berik, votes=270, ahead=20, second=A. Akhmetov)")
+        );
         close_and_certify(&mut chair);
-        assert!(chair.get("/hall").body.contains("B. Berik is elected"));
+        assert!(chair.get("/hall").body.contains_like("@headline-elected(option=B. Berik)"));
     }
 }

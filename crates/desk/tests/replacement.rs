@@ -6,6 +6,7 @@ use std::process::Command;
 
 use saylau_job::{Election, Input};
 use saylau_tally::text::Language;
+use saylau_testing::{Like, assert_in_order};
 
 use crate::Desk;
 use crate::browser::Browser;
@@ -20,14 +21,6 @@ const STATIONS: &str = "1; School; 200; 1\n2; Club; 200; 1";
 pub(crate) fn text(html: &str) -> String {
     let pieces = html.split('<').map(|piece| piece.split_once('>').map_or(piece, |(_, text)| text));
     pieces.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ")
-}
-
-#[track_caller]
-fn assert_in_order(text: &str, expected: &[&str]) {
-    let mut rest = text;
-    for part in expected {
-        rest = rest.split_once(part).unwrap_or_else(|| panic!("no `{part}` in: {rest}")).1;
-    }
 }
 
 fn enter(both: &mut [Browser; 2], station: &str, lines: &[(&str, &str)]) {
@@ -98,23 +91,22 @@ fn new_protocol_is_named_and_earlier_corrections_are_not_blamed() {
     assert_in_order(
         &protocol,
         &[
-            "Changes since the replaced result New protocol of station 2 Received by Bolat",
-            "Reason: recount; &#34;act 12&#34;",
+            "@section-changes() @new-protocol(station=2) @new-protocol-receipt(author=Bolat[..], reason=recount; &#34;act 12&#34;)",
             "Voters on the lists 200 200",
-            "Votes: A 55 20 Votes: B 44 79 Totals in the replaced result and now",
-            "Figure Was Is Votes: A 116 81 Votes: B 82 117 The outcome differs",
-            "Corrections already in the replaced result",
+            "Votes: A 55 20 Votes: B 44 79 @replaced-totals()",
+            "Figure Was Is Votes: A 116 81 Votes: B 82 117 @replaced-outcome-changed()",
+            "@section-earlier-corrections()",
             "1 Votes: A 60 61",
-            "The decision rests on the new station protocols above.",
+            "@protocol-new-protocols()",
         ],
     );
-    assert!(!protocol.contains("after the corrections"), "{protocol}");
-    assert!(!protocol.contains("rests on the corrected figures"), "{protocol}");
-    assert!(protocol.contains("Stations with corrected figures: 1."), "{protocol}");
+    assert!(!protocol.contains_like("@corrections-totals()"), "{protocol}");
+    assert!(!protocol.contains_like("@protocol-corrected()"), "{protocol}");
+    assert!(protocol.contains_like("@notice-corrected(list=1)"), "{protocol}");
     let report = text(&both[0].get("/result/report.html").body);
     assert_in_order(
         &report,
-        &["New protocol of station 2", "Votes: A 55 20", "votes: A: 116 → 81", "Corrections already in the replaced"],
+        &["@new-protocol(station=2)", "Votes: A 55 20", "votes: A: 116 → 81", "@section-earlier-corrections()"],
     );
     assert_results_verify(folder.path(), 3);
     verify_in_javascript(&folder.path().join("result-3"));
@@ -124,7 +116,7 @@ fn new_protocol_is_named_and_earlier_corrections_are_not_blamed() {
     assert_eq!(both[0].post("/certify", &[]).status, 303);
     let protocol = text(&both[0].get("/protocol").body);
     assert_in_order(&protocol, &["Votes: A 61 62", "Votes: A 81 82 Votes: B 117 116", "already in", "Votes: A 60 61"]);
-    assert!(!protocol.contains("New protocol"), "{protocol}");
+    assert!(!protocol.contains_like("@new-protocol()"), "{protocol}");
 }
 
 #[test]
@@ -140,7 +132,7 @@ fn new_protocol_is_compared_with_the_corrected_one_and_shown_as_received() {
     assert_eq!(both[0].post("/certify", &[]).status, 303);
     let protocol = text(&both[0].get("/protocol").body);
     assert_in_order(&protocol, &["Votes: A 56 20 Votes: B 43 79 Corrections", "2 Votes: A 20 21", "Votes: A 116 81"]);
-    assert!(!protocol.contains("already in the replaced result"), "{protocol}");
+    assert!(!protocol.contains_like("@section-earlier-corrections()"), "{protocol}");
 }
 
 #[test]
@@ -155,11 +147,11 @@ fn late_protocol_is_named_with_the_reason_for_reopening() {
     assert_in_order(
         &text(&both[0].get("/protocol").body),
         &[
-            "New protocol of station 2",
+            "@new-protocol(station=2)",
             "Reason: the road is clear Figure Is Voters on the lists 200",
             "Votes: A 55 Votes: B 44",
             "Polling stations counted 1 2",
-            "Votes: A 60 115 Votes: B 39 83 No outcome differs",
+            "Votes: A 60 115 Votes: B 39 83 @replaced-outcomes-same()",
         ],
     );
 }
@@ -178,7 +170,7 @@ fn returned_protocol_is_named_even_if_the_replaced_result_is_gone() {
     close_and_certify(&mut both[0]);
     assert_in_order(
         &text(&both[0].get("/protocol").body),
-        &["New protocol of station 1", "Reason: the seal is missing", "Votes: A 60", "totals are not compared"],
+        &["@new-protocol(station=1)", "Reason: the seal is missing", "Votes: A 60", "@replaced-totals-not-compared()"],
     );
 }
 
@@ -196,7 +188,7 @@ fn new_protocol_of_a_merged_station_is_named_without_figures() {
     let protocol = text(&String::from_utf8(documents.protocol_page(Language::English).unwrap()).unwrap());
     assert_in_order(
         &protocol,
-        &["New protocol of station 2", "the road is clear Its figures are not shown", "totals are not compared"],
+        &["@new-protocol(station=2)", "the road is clear @new-protocol-merged()", "@replaced-totals-not-compared()"],
     );
     // The earlier totals would reveal the station as well.
     let comparison = documents.record().comparison().unwrap();
@@ -210,7 +202,7 @@ fn certified_election_file_is_not_rewritten() {
     let mut both = first_result(&desk, &["1", "2"]);
     reopen(&mut both[0], "a complaint");
     close_and_certify(&mut both[0]);
-    assert!(both[0].get("/protocol").body.contains("No total differs from that of the replaced result."));
+    assert!(both[0].get("/protocol").body.contains_like("@replaced-totals-same()"));
     drop(desk);
 
     // Release 0.6.0 wrote no comparison, and its result must go on verifying against the file.

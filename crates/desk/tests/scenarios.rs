@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use saylau_testing::Like;
+
 use crate::Desk;
 use crate::browser::{Browser, Page};
 use crate::end_to_end::{figures, receive, set_up};
@@ -78,18 +80,18 @@ fn missing_stations_are_accepted_together_and_reported() {
         enter_protocol(user, "001", &CONSISTENT);
     }
     let page = chair.get("/close");
-    assert!(page.body.contains("2 protocols have not arrived"), "{}", page.body);
+    assert!(page.body.contains_like("@desk-close-missing(count=2)"), "{}", page.body);
     let unseen = chair.send(&page, "/without", &[("all", "3"), ("reason", "the bridge is gone")]);
     assert_eq!(unseen.status, 422, "the list has changed since the page was loaded");
     assert!(unseen.body.contains("value=\"the bridge is gone\""), "the reason is kept");
     assert_eq!(chair.send(&page, "/without", &[("all", "2"), ("reason", "the bridge is gone")]).status, 303);
     close_and_certify(&mut chair);
-    let text = "1 of 3 stations is counted. By decision of the commission the result is without 002 (2,500 voters), 003 (900 voters).";
+    let text = "@decided-without(counted=1, stations=3, list=002 (2,500 voters), 003 (900 voters), counted-plural=one)";
     let result = chair.get("/result/report.html").body;
     let head = result.split("<article id=\"en\"").nth(1).unwrap().split("<nav class=\"contents\"").next().unwrap();
-    assert!(head.contains(text) && head.contains("could have changed an outcome"), "{head}");
-    assert!(!result.contains("stations are in."));
-    assert!(chair.get("/protocol").body.contains(text));
+    assert!(head.contains_like(text) && head.contains_like("@decided-could-turn()"), "{head}");
+    assert!(!result.contains_like("@expected-all-in()"));
+    assert!(chair.get("/protocol").body.contains_like(text));
 }
 
 #[test]
@@ -114,7 +116,7 @@ fn constituency_without_protocols_can_be_accepted() {
     let done = chair.send(&page, "/certify", &[]);
     assert_eq!(done.status, 303, "{}", done.body);
     let result = chair.get("/result/report.html").body;
-    assert!(result.contains("The commission accepted: Constituency without stations"));
+    assert!(result.contains_like("@decided-accepted(list=@finding-constituency-without-stations.heading())"));
 }
 
 #[test]
@@ -132,13 +134,17 @@ fn duplicate_figures_are_flagged() {
                 assert_eq!(done.status, 303);
                 continue;
             }
-            assert!(done.body.contains("All figures match those of station 003"), "{}", done.body);
-            assert!(done.body.contains("The list has 200 voters, but the register has 180"), "{}", done.body);
+            assert!(done.body.contains_like("@desk-anomaly-duplicate(station=003)"), "{}", done.body);
+            assert!(
+                done.body.contains_like("@desk-anomaly-voters-differ(listed=200, registered=180)"),
+                "{}",
+                done.body
+            );
             assert_eq!(submit_entry(user, &done, &CONSISTENT).status, 303, "only one confirmation is needed");
         }
     }
     for page in ["/", "/close"] {
-        assert!(chair.get(page).body.contains("All figures match those of station 003"), "{page}");
+        assert!(chair.get(page).body.contains_like("@desk-anomaly-duplicate(station=003)"), "{page}");
     }
 }
 
@@ -150,7 +156,11 @@ fn small_growth_of_voter_list_is_not_flagged() {
     receive(&mut secretary, "1");
     let page = chair.get("/type?station=1");
     let prompt = submit_entry(&mut chair, &page, &consistent_with(&[("on_list", "1388")]));
-    assert!(prompt.body.contains("The list has 1,388 voters, but the register has 1,251"), "{}", prompt.body);
+    assert!(
+        prompt.body.contains_like("@desk-anomaly-voters-differ(listed=1,388, registered=1,251)"),
+        "{}",
+        prompt.body
+    );
     assert_eq!(submit_entry(&mut chair, &prompt, &consistent_with(&[("on_list", "1270")])).status, 303);
 }
 
@@ -162,15 +172,27 @@ fn each_new_anomaly_needs_confirmation() {
     receive(&mut secretary, "1");
     let page = chair.get("/type?station=1");
     let prompt = submit_entry(&mut chair, &page, &consistent_with(&[("invalid", "2")]));
-    assert!(prompt.status == 422 && prompt.body.contains("make 101."), "{}", prompt.body);
+    assert!(
+        prompt.status == 422 && prompt.body.contains_like("@finding-boxes-not-accounted(accounted=101)"),
+        "{}",
+        prompt.body
+    );
     let again = submit_entry(&mut chair, &prompt, &consistent_with(&[("A", "160")]));
-    assert!(again.status == 422 && again.body.contains("make 200."), "{}", again.body);
+    assert!(
+        again.status == 422 && again.body.contains_like("@finding-boxes-not-accounted(accounted=200)"),
+        "{}",
+        again.body
+    );
     assert_eq!(submit_entry(&mut chair, &again, &CONSISTENT).status, 303);
 
     // An empty account line cannot be cross-checked, so it gets a warning.
     let page = secretary.get("/type?station=1");
     let prompt = submit_entry(&mut secretary, &page, &consistent_with(&[("invalid", ""), ("A", "40")]));
-    assert!(prompt.status == 422 && prompt.body.contains("No figure: Invalid (spoilt) ballots"), "{}", prompt.body);
+    assert!(
+        prompt.status == 422 && prompt.body.contains_like("@desk-error-missing-figure(line=@account-invalid())"),
+        "{}",
+        prompt.body
+    );
 }
 
 #[test]
@@ -185,12 +207,12 @@ fn unusual_figures_need_confirmation() {
     let more =
         [("on_list", ""), ("received", "300"), ("issued", "300"), ("unused", "0"), ("in_boxes", "300"), ("A", "260")];
     for (change, text) in [
-        (&many[..], "9 of 100 ballots are invalid"),
-        (&none, "No ballots were cast"),
-        (&more, "There are 300 ballots, but the register has 200 voters"),
+        (&many[..], "@desk-anomaly-many-invalid(invalid=9, ballots=100)"),
+        (&none, "@desk-anomaly-no-ballots()"),
+        (&more, "@desk-anomaly-more-ballots(ballots=300, registered=200)"),
     ] {
         let prompt = submit_entry(&mut chair, &page, &consistent_with(change));
-        assert!(prompt.status == 422 && prompt.body.contains(text), "{text}: {}", prompt.body);
+        assert!(prompt.status == 422 && prompt.body.contains_like(text), "{text}: {}", prompt.body);
     }
 }
 
@@ -200,10 +222,14 @@ fn setup_is_reviewed_and_can_be_edited() {
     let desk = Desk::start(folder.path(), "0");
     let mut chair = desk.browser(&desk.code);
     let unfit = chair.post("/begin", &setup_fields("president", "1; A\n1; B", "1; School; 900; 1"));
-    assert!(unfit.status == 422 && unfit.body.contains("nation as one") && !unfit.body.contains("election.toml"));
+    assert!(
+        unfit.status == 422
+            && unfit.body.contains_like("@kind-is-nationwide()")
+            && !unfit.body.contains("election.toml")
+    );
     let stations = "1; School; 900; 1\n2; Club; 700; 1\nTotal\t\t1600\t1";
     let shown = chair.post("/begin", &setup_fields("maslikhat", "1; A\n1; B", stations));
-    assert!(shown.status == 200 && shown.body.contains("Total has as many voters as all other stations together"));
+    assert!(shown.status == 200 && shown.body.contains_like("@desk-setup-is-sum(station=Total)"));
     assert!(!folder.path().join("election.toml").exists(), "nothing is saved yet");
     let back =
         chair.post("/begin", &[&setup_fields("maslikhat", "1; A\n1; B", stations)[..], &[("checked", "no")]].concat());
@@ -218,7 +244,11 @@ fn setup_is_reviewed_and_can_be_edited() {
     // Add a forgotten station, and a row of totals by mistake.
     let page = chair.get("/stations");
     let wrong = chair.send(&page, "/stations", &[("stations", "4; Library; 300; 7")]);
-    assert!(wrong.body.contains("Stations, line 1: constituency “7” is not on any ballot paper"), "{}", wrong.body);
+    assert!(
+        wrong.body.contains_like("@desk-setup-at-station(line=1, problem=@desk-setup-no-constituency(constituency=7))"),
+        "{}",
+        wrong.body
+    );
     let more = "4; Library; 300; 1\nTotal; ; 1900; 1";
     assert_eq!(chair.send(&page, "/stations", &[("stations", more)]).status, 303);
     // Only added stations can be removed. Otherwise the result would not report a missing one.
@@ -229,7 +259,7 @@ fn setup_is_reviewed_and_can_be_edited() {
     }
     let register = fs::read_to_string(folder.path().join("stations.csv")).unwrap();
     assert_eq!(register, "station,name,voters,constituency\n1,School,900,1\n2,Club,700,1\n4,Library,300,1\n");
-    assert!(chair.get("/").body.contains("1 of 3 received"));
+    assert!(chair.get("/").body.contains_like("@desk-board-in(received=1, total=3)"));
 }
 
 #[test]
@@ -248,7 +278,7 @@ fn locked_screen_restores_the_form() {
     assert_eq!(chair.request("GET /now HTTP/1.1\r\nX-Follow: yes\r\n", "").body, "0");
     let sign_in_page = chair.post("/begin", &setup_fields("maslikhat", "1; A\n1; B", "1; School; 200; 1"));
     assert!(
-        sign_in_page.status == 403 && sign_in_page.body.contains("your input has been kept"),
+        sign_in_page.status == 403 && sign_in_page.body.contains_like("@desk-sign-in-kept()"),
         "{}",
         sign_in_page.body
     );
@@ -273,10 +303,10 @@ fn wrong_codes_are_limited_per_user() {
     let code = std::mem::replace(&mut chair.code, "AAAA-AAAA-AAAA".to_owned());
     for _ in 0..5 {
         let wrong = chair.send(&page, "/without", &one);
-        assert!(wrong.body.contains("Enter the code on your slip") && wrong.body.contains("value=\"burnt\""));
+        assert!(wrong.body.contains_like("@desk-error-wrong-code()") && wrong.body.contains("value=\"burnt\""));
     }
     chair.code = code;
-    assert!(chair.send(&page, "/without", &one).body.contains("Wait a minute"));
+    assert!(chair.send(&page, "/without", &one).body.contains_like("@desk-sign-in-rate-limited()"));
 }
 
 #[test]
@@ -289,9 +319,9 @@ fn akim_is_elected_by_plurality() {
         enter_protocol(user, "1", &CONSISTENT);
     }
     close_and_certify(&mut chair);
-    assert!(chair.get("/result/report.html").body.contains("A is elected"));
+    assert!(chair.get("/result/report.html").body.contains_like("@headline-elected(option=A)"));
     let protocol = chair.get("/protocol").body;
-    assert!(protocol.contains("A is elected") && protocol.contains("class=\"sign\""), "{protocol}");
+    assert!(protocol.contains_like("@headline-elected(option=A)") && protocol.contains("class=\"sign\""), "{protocol}");
 }
 
 pub(crate) fn receive_contest(browser: &mut Browser, station: &str, contest: &str) {
@@ -314,7 +344,7 @@ fn two_tied_leaders_go_to_a_runoff() {
         );
     }
     close_and_certify(&mut chair);
-    assert!(chair.get("/result/report.html").body.contains("runoff"));
+    assert!(chair.get("/result/report.html").body.contains_like("@headline-runoff()"));
 }
 
 #[test]
@@ -339,7 +369,7 @@ fn partial_count_elects_no_president() {
     let desk = Desk::start(folder.path(), "0");
     let form = [&setup_fields("president", "A\nB", "001; School; 200")[..], &[("part", "Burabay")]].concat();
     let review = desk.browser(&desk.code).post("/begin", &form).body;
-    assert!(review.contains("Only the part “Burabay” is counted."), "{review}");
+    assert!(review.contains_like("@desk-review-part(part=Burabay)"), "{review}");
     let [mut chair, mut secretary] = set_up_with(&desk, &form);
     let page = secretary.get("/receive?station=001");
     assert_eq!(secretary.send(&page, "/receive", &[("contest", "president")]).status, 303);
@@ -348,6 +378,6 @@ fn partial_count_elects_no_president() {
     }
     close_and_certify(&mut chair);
     for page in ["/result/report.html", "/protocol"].map(|page| chair.get(page).body) {
-        assert!(page.contains("this part are counted: Burabay") && !page.contains("is elected President"));
+        assert!(page.contains_like("@expected-part(part=Burabay)") && !page.contains("is elected President"));
     }
 }

@@ -1,5 +1,7 @@
 //! Codes, slips and sessions.
 
+use saylau_testing::Like;
+
 use crate::Desk;
 use crate::browser::Browser;
 use crate::end_to_end::set_up;
@@ -59,7 +61,7 @@ fn slips_survive_a_reload_and_are_shown_only_to_their_issuer() {
     }
     chair.get("/");
     let page = chair.get("/slips");
-    assert!(page.codes().is_empty() && page.body.contains("The printed slips remain valid."));
+    assert!(page.codes().is_empty() && page.body.contains_like("@desk-slips-gone()"));
     assert!(is_signed_in(&mut desk.browser(&codes[2])));
 }
 

@@ -2,6 +2,8 @@
 
 use std::fs;
 
+use saylau_testing::Like;
+
 use crate::Desk;
 use crate::browser::Browser;
 use crate::end_to_end::{self, COMMISSION, receive, set_up};
@@ -10,9 +12,12 @@ use crate::scenarios::{CONSISTENT, close_and_certify, consistent_with, enter_pro
 #[track_caller]
 fn assert_awaits_entry(chair: &mut Browser, state: &str) {
     let page = chair.get("/close").body;
-    assert!(page.contains("1 protocol has arrived but is not counted") && page.contains(state), "{page}");
-    for untrue in ["not arrived", "no station has reported", "action=\"/without\""] {
-        assert!(!page.contains(untrue), "{untrue}: {page}");
+    assert!(
+        page.contains_like("@desk-close-awaiting-entry(count=1, count-plural=one)") && page.contains_like(state),
+        "{page}"
+    );
+    for untrue in ["@desk-close-missing()", "@leads-not-reported()", "action=\"/without\""] {
+        assert!(!page.contains_like(untrue), "{untrue}: {page}");
     }
 }
 
@@ -23,11 +28,11 @@ fn received_protocol_awaits_an_entry_and_cannot_be_left_out() {
     let [mut chair, mut secretary] = set_up_small(&desk, "maslikhat", "1; A\n1; B", "1; School; 200; 1");
     let before_arrival = chair.get("/close");
     receive(&mut secretary, "1");
-    assert_awaits_entry(&mut chair, "Received, not typed yet");
+    assert_awaits_entry(&mut chair, "@desk-state-arrived()");
     enter_protocol(&mut secretary, "1", &CONSISTENT);
-    assert_awaits_entry(&mut chair, "Typed once");
+    assert_awaits_entry(&mut chair, "@desk-state-typed-once()");
     enter_protocol(&mut chair, "1", &consistent_with(&[("A", "59"), ("B", "40")]));
-    assert_awaits_entry(&mut chair, "Two entries differ");
+    assert_awaits_entry(&mut chair, "@desk-state-differs()");
 
     let without = [("sheet", "maslikhat 1"), ("reason", "snow")];
     assert_eq!(chair.send(&before_arrival, "/without", &without).status, 422);
@@ -38,7 +43,7 @@ fn received_protocol_awaits_an_entry_and_cannot_be_left_out() {
     // The commission can decide without a protocol once it has been sent back.
     assert_eq!(secretary.post("/send-back", &sheet).status, 303);
     let page = chair.get("/close");
-    assert!(page.body.contains("Sent back") && !page.body.contains(" checked"), "{}", page.body);
+    assert!(page.body.contains_like("@desk-state-sent-back()") && !page.body.contains(" checked"), "{}", page.body);
     assert_eq!(chair.send(&page, "/without", &without).status, 303);
 }
 
@@ -74,7 +79,7 @@ fn assert_signable(chair: &mut Browser, digest: &str, expected: bool) {
     for offer in ["href=\"/protocol", "action=\"/sign\"", "saylau sign"] {
         assert_eq!(page.contains(offer), expected, "{offer}: {page}");
     }
-    assert_eq!(chair.get("/protocol").body.contains("A. Akhmetov is elected"), expected);
+    assert_eq!(chair.get("/protocol").body.contains_like("@headline-elected(option=A. Akhmetov)"), expected);
     let key = fs::read_to_string(format!("{COMMISSION}/keys/aigul")).unwrap();
     assert_eq!(chair.post("/sign", &[("key", &key), ("digest", digest)]).status, if expected { 303 } else { 422 });
 }
@@ -91,8 +96,12 @@ fn pending_correction_blocks_signing_until_rejected() {
     let digest = digest(&mut chair);
     propose(&mut secretary, "001", "on_list", "501");
     let page = chair.get("/close").body;
-    for text in ["1 correction is pending.", "Voters on the lists: 500 → <b>501</b>", "act 7 · Bolat"] {
-        assert!(page.contains(text), "{text}: {page}");
+    for text in [
+        "@desk-close-pending-corrections(count=1, count-plural=one)",
+        "@account-on_list(): 500 → <b>501</b>",
+        "act 7 · Bolat",
+    ] {
+        assert!(page.contains_like(text), "{text}: {page}");
     }
     assert_signable(&mut chair, &digest, false);
 
@@ -101,7 +110,7 @@ fn pending_correction_blocks_signing_until_rejected() {
     assert_eq!(chair.send(&page, "/reject", &[]).status, 422, "a rejection needs a reason");
     assert_eq!(chair.send(&page, "/reject", &[("reason", "no such act")]).status, 303);
     assert_eq!(chair.send(&page, "/confirm", &[]).status, 422);
-    assert!(chair.get("/log").body.contains("correction rejected. no such act"));
+    assert!(chair.get("/log").body.contains_like("@desk-event-reject(). no such act"));
     assert_signable(&mut chair, &digest, true);
 }
 
@@ -120,7 +129,7 @@ fn confirmed_correction_outdates_the_protocol() {
         assert_eq!(chair.send(&page, "/confirm", &[]).status, 303);
     }
     assert_signable(&mut chair, &first, false);
-    assert!(chair.get("/close").body.contains("Result 1 is outdated"));
+    assert!(chair.get("/close").body.contains_like("@desk-result-outdated(number=1)"));
     assert!(!folder.path().join("result-1/signatures").exists());
 
     assert_eq!(chair.post("/certify", &[]).status, 303);

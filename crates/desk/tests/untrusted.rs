@@ -1,5 +1,7 @@
 //! Rejection of unauthenticated and cross-site requests.
 
+use saylau_testing::Like;
+
 use crate::Desk;
 use crate::browser::Browser;
 
@@ -40,5 +42,5 @@ fn cross_site_and_anonymous_requests_are_rejected() {
     for _ in 0..5 {
         assert_eq!(anonymous.post("/enter", &[("code", "AAAA-AAAA-AAAA")]).status, 403);
     }
-    assert!(anonymous.post("/enter", &[("code", &desk.code)]).body.contains("Wait a minute"));
+    assert!(anonymous.post("/enter", &[("code", &desk.code)]).body.contains_like("@desk-sign-in-rate-limited()"));
 }

@@ -2,6 +2,7 @@
 
 use crate::folder::{LISTS, WIDE, error, findings, loaded};
 use saylau_sources::error::Error;
+use saylau_testing::assert_like;
 
 const ROWS: &str = "station,a,b,c\n1,10,20,30\n";
 
@@ -37,15 +38,19 @@ fn date_is_unchecked_without_calendar() {
 fn invalid_calendar_is_reported_with_location() {
     let regular = "[calendar]\noccasion = \"regular\"\n";
     for (line, column, message) in [
-        ("given.majilis-began = 1999-12-01\n", 7, "there is no date `majilis-began`"),
-        ("given.majilis-term-began = \"soon\"\n", 28, "`soon` is not a date"),
-        ("given.majilis-term-began = 1999\n", 28, "`1999` is not a date"),
-        ("given.majilis-term-began = 1999-12-01T10:00:00+05:00\n", 28, "`1999-12-01T10:00:00+05:00` is not a date"),
-        ("given.majilis-term-began = 10:00:00\n", 28, "`10:00:00` is not a date"),
+        ("given.majilis-began = 1999-12-01\n", 7, "@calendar-date-unknown(name=majilis-began)"),
+        ("given.majilis-term-began = \"soon\"\n", 28, "@calendar-date-invalid(text=soon)"),
+        ("given.majilis-term-began = 1999\n", 28, "@calendar-date-invalid(text=1999)"),
+        (
+            "given.majilis-term-began = 1999-12-01T10:00:00+05:00\n",
+            28,
+            "@calendar-date-invalid(text=1999-12-01T10:00:00+05:00)",
+        ),
+        ("given.majilis-term-began = 10:00:00\n", 28, "@calendar-date-invalid(text=10:00:00)"),
     ] {
         let error = calendar_error(&format!("{regular}{line}"));
         assert_eq!((error.line(), error.column()), (Some(10), Some(column)), "{line}");
-        assert_eq!(error.message(), message);
+        assert_like(error.message(), message);
     }
     for calendar in
         ["[calendar]\n", "[calendar]\noccasion = \"early\"\n", "[calendar]\noccasion = \"regular\"\nday = 1\n"]

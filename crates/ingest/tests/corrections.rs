@@ -4,6 +4,7 @@ use crate::folder::{LISTS, WIDE, folder};
 use saylau_ingest::{Loaded, Options, load};
 use saylau_sources::error::Error;
 use saylau_tally::count::Account;
+use saylau_testing::assert_like;
 
 const HEADER: &str = "date,author,reason,contest,station,figure,old,new\n";
 
@@ -54,39 +55,43 @@ fn header_only_file_changes_nothing() {
 fn rejects_invalid_correction_with_location() {
     let with_row = |row: &str| format!("{HEADER}{row}\n");
     let cases = [
-        (String::new(), None, "the file is empty"),
-        ("date,author\n".to_owned(), Some((1, 1)), "there is no column `reason`"),
-        (format!("{},note\n", HEADER.trim_end()), Some((1, 51)), "unknown column"),
-        (
-            with_row("2004-09-21,C,r,lists,1,a,9,3"),
-            Some((2, 26)),
-            "the current figure is 2, but this line says it was 9",
-        ),
-        (with_row("2004-09-21,C,r,lists,1,a,2,2"), Some((2, 28)), "the new figure is the same as the old one"),
-        (with_row("2004-09-21,C,r,lists,1,a,2,-1"), Some((2, 28)), "`-1` is not a whole number"),
-        (with_row("2004-09-21,C,r,lists,1,a,2,"), Some((2, 28)), "the number of votes cannot be empty"),
+        (String::new(), None, "@file-empty()"),
+        ("date,author\n".to_owned(), Some((1, 1)), "@column-not-found(header=reason)"),
+        (format!("{},note\n", HEADER.trim_end()), Some((1, 51)), "@unknown-column()"),
+        (with_row("2004-09-21,C,r,lists,1,a,9,3"), Some((2, 26)), "@correction-old-figure-differs(current=2, old=9)"),
+        (with_row("2004-09-21,C,r,lists,1,a,2,2"), Some((2, 28)), "@correction-changes-nothing()"),
+        (with_row("2004-09-21,C,r,lists,1,a,2,-1"), Some((2, 28)), "@cell-not-integer(cell=-1)"),
+        (with_row("2004-09-21,C,r,lists,1,a,2,"), Some((2, 28)), "@votes-empty()"),
         (
             with_row("2004-09-21,C,r,lists,1,a,2,99999999999999999999"),
             Some((2, 28)),
-            "`99999999999999999999` is not a whole number",
+            "@cell-not-integer(cell=99999999999999999999)",
         ),
         (
             with_row("2004-09-21,C,r,lists,1,in_boxes,,10"),
             Some((2, 33)),
-            "the current figure is 10, but this line says it was not reported",
+            "@correction-old-figure-differs(current=10, old=@correction-not-reported())",
         ),
-        (with_row("2004-09-21,C,r,lists,3,a,2,3"), Some((2, 22)), "there is no counted station `3`"),
-        (with_row("2004-09-21,C,r,list,1,a,2,3"), Some((2, 16)), "there is no contest `list`"),
-        (with_row("2004-09-21,C,r,lists,1,z,2,3"), Some((2, 24)), "there is no option or account `z`"),
-        (with_row("21.09.2004,C,r,lists,1,a,2,3"), Some((2, 1)), "`21.09.2004` is not a valid date"),
-        (with_row("2004-09-21,,r,lists,1,a,2,3"), Some((2, 12)), "the author is missing"),
-        (with_row("2004-09-21,C,…,lists,1,a,2,3"), Some((2, 14)), "the reason is missing"),
-        (with_row("2004-09-21,C,r,lists,1,a,2"), Some((2, 1)), "the row has 7 cells instead of 8"),
-        (with_row("2004-09-21,C,\"r,lists,1,a,2,3"), Some((2, 1)), "a quote is never closed"),
+        (
+            with_row("2004-09-21,C,r,lists,3,a,2,3"),
+            Some((2, 22)),
+            "@named-item-not-found(what=@noun-counted-station(), name=3)",
+        ),
+        (with_row("2004-09-21,C,r,list,1,a,2,3"), Some((2, 16)), "@item-not-found(what=contest, name=list)"),
+        (
+            with_row("2004-09-21,C,r,lists,1,z,2,3"),
+            Some((2, 24)),
+            "@named-item-not-found(what=@noun-option-or-account(), name=z)",
+        ),
+        (with_row("21.09.2004,C,r,lists,1,a,2,3"), Some((2, 1)), "@invalid-date(date=21.09.2004)"),
+        (with_row("2004-09-21,,r,lists,1,a,2,3"), Some((2, 12)), "@correction-field-missing(column=author)"),
+        (with_row("2004-09-21,C,…,lists,1,a,2,3"), Some((2, 14)), "@correction-field-missing(column=reason)"),
+        (with_row("2004-09-21,C,r,lists,1,a,2"), Some((2, 1)), "@row-cell-count(cells=7, expected=8)"),
+        (with_row("2004-09-21,C,\"r,lists,1,a,2,3"), Some((2, 1)), "@quote-unclosed()"),
     ];
     for (corrections, place, message) in cases {
         let error = read(&corrections).unwrap_err();
-        assert_eq!(error.message(), message, "{corrections}{error:?}");
+        assert_like(error.message(), message);
         assert_eq!(error.line().zip(error.column()), place, "{corrections}{error:?}");
         assert_eq!(error.file(), "corrections.csv");
     }

@@ -8,6 +8,7 @@ use saylau_sources::error::ErrorKind;
 use saylau_sources::input::InputPath;
 use saylau_tally::count::Account;
 use saylau_tally::finding::{Finding, Severity};
+use saylau_testing::assert_like;
 
 const PREAMBLE: &str = "id = \"t\"\ndate = 2024-06-09\ntitle = \"T\"\n";
 
@@ -257,24 +258,24 @@ fn reports_incomplete_description() {
         (error.line().unwrap_or(0), error.message().to_owned())
     };
     let line = |source: &str| load_error(source).0;
-    assert_eq!(load_error("columns = { station = \"s\" }\n").1, "the source does not say where its figures are");
+    assert_like(&load_error("columns = { station = \"s\" }\n").1, "@source-figures-missing()");
     assert_eq!(line("columns = { station = \"s\", votes = \"Vote 1\" }\n"), 13);
-    assert_eq!(
-        load_error("columns = { station = \"s\" }\nfigures = { A = \"Votes*\" }\n").1,
-        "there is no column `Votes*`"
+    assert_like(
+        &load_error("columns = { station = \"s\" }\nfigures = { A = \"Votes*\" }\n").1,
+        "@column-not-found(header=Votes*)",
     );
-    assert_eq!(
-        load_error("columns = { station = \"s\", choice = \"Name *\", votes = \"Vote *\" }\n").1,
-        "no column matches `Name *` with `2` in place of `*`"
+    assert_like(
+        &load_error("columns = { station = \"s\", choice = \"Name *\", votes = \"Vote *\" }\n").1,
+        "@no-column-matches(name=`Name *`, star=2)",
     );
     assert!(
         load_error("columns = { station = \"s\" }\naccounts = { valid = 2 }\nfigures = { A = 3 }\n")
             .1
             .contains("accounts")
     );
-    assert_eq!(
-        load_error("columns = { station = \"s\" }\nfigures = { invalid = 2 }\n").1,
-        "no file contains a candidate or list for `c`"
+    assert_like(
+        &load_error("columns = { station = \"s\" }\nfigures = { invalid = 2 }\n").1,
+        "@no-options-in-files(id=c)",
     );
 }
 

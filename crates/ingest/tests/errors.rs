@@ -3,10 +3,18 @@
 use crate::folder::{LISTS, WIDE, error, folder, folder_from_bytes};
 use saylau_ingest::{Options, load};
 use saylau_sources::error::{Error, ErrorKind};
+use saylau_testing::{Like, assert_like};
 
 /// Returns an error's kind, file, line and column, with 0 for a missing line or column.
 fn location(error: &Error) -> (ErrorKind, &str, usize, usize) {
     (error.kind(), error.file(), error.line().unwrap_or(0), error.column().unwrap_or(0))
+}
+
+/// Asserts an error's message, line and column.
+#[track_caller]
+fn assert_error(error: &Error, message: &str, line: usize, column: usize) {
+    assert_like(error.message(), message);
+    assert_eq!((error.line(), error.column()), (Some(line), Some(column)), "{}", error.render(false));
 }
 
 /// Returns the error from loading the list election with this `p.csv`.
@@ -31,7 +39,7 @@ fn error_after_replace(from: &str, to: &str) -> Error {
 #[test]
 fn whole_majilis_is_not_a_kind_of_contest() {
     let error = error_after_replace("\"majilis-list\"", "\"majilis\"");
-    assert_eq!(error.help_text(), Some("write one of: majilis-list, majilis-constituency"));
+    assert_like(error.help_text().unwrap(), "@hint-expected-one-of(known=majilis-list, majilis-constituency)");
 }
 
 #[test]
@@ -39,9 +47,13 @@ fn error_underlines_offending_text() {
     let error = error_after_replace("\"majilis-list\"", "\"majlisi\"");
     let lines: Vec<String> = error.render(false).lines().map(|line| line.trim_end().to_owned()).collect();
     assert_eq!(lines[1..5], [" --> election.toml:6:8", "  |", "6 | kind = \"majlisi\"", "  |        ^^^^^^^^^"]);
-    assert_eq!(lines[0], "error[syntax]: `majlisi` is not a known value");
-    assert_eq!(error.to_string(), "election.toml:6:8: `majlisi` is not a known value");
-    assert!(lines[6].contains("write one of: president, majilis-list, kurultai-list, "), "{}", lines[6]);
+    assert_like(&lines[0], "error[syntax]: @value-unknown(given=majlisi)");
+    assert_like(error.to_string(), "election.toml:6:8: @value-unknown(given=majlisi)");
+    assert!(
+        lines[6].contains_like("@hint-write-one-of(known=president, majilis-list, kurultai-list, [..])"),
+        "{}",
+        lines[6]
+    );
     assert!(error.render(true).contains("\u{1b}["));
 }
 
@@ -80,24 +92,25 @@ fn rejects_unclosed_quote_in_header() {
 fn missing_column_error_lists_available_columns() {
     let error = error_after_replace("columns.station = \"station\"", "columns.station = \"statoin\"");
     assert_eq!(location(&error), (ErrorKind::ColumnMissing, "election.toml", 13, 19));
-    let help = "did you mean `station`? the columns of `p.csv` are: `station`, `a`, `b`, `c`";
-    assert_eq!(error.help_text(), Some(help));
+    let help =
+        "@hint-known-columns(meant=@did-you-mean-prefix(meant=station), file=p.csv, columns=`station`, `a`, `b`, `c`)";
+    assert_like(error.help_text().unwrap(), help);
     let error = error_after_replace("columns.station = \"station\"", "columns.station = 5");
     assert_eq!(location(&error), (ErrorKind::ColumnMissing, "election.toml", 13, 19));
-    assert_eq!(error.message(), "`p.csv` has 4 columns");
+    assert_like(error.message(), "@file-column-count(file=p.csv, width=4)");
 }
 
 #[test]
 fn missing_option_error_lists_available_columns() {
     let error = csv_error(b"\nstation,a,c\n1,1,2\n");
     assert_eq!(location(&error), (ErrorKind::ColumnMissing, "election.toml", 7, 32));
-    assert_eq!(error.message(), "`p.csv` has no column for the option `b` of `lists`");
-    let remedy = "list the columns in `[source.options]`, or use the options' identifiers as headers";
-    let help = format!("the columns of `p.csv` are: `station`, `a`, `c`; {remedy}");
-    assert_eq!(error.help_text(), Some(help.as_str()));
+    assert_like(error.message(), "@option-column-missing(file=p.csv, option=b, contest=lists)");
+    let help = "@hint-known-columns(meant=, file=p.csv, columns=`station`, `a`, `c`); @hint-list-option-columns()";
+    assert_like(error.help_text().unwrap(), help);
     let error = csv_error(b"station,a,B,c\n1,1,2,3\n");
-    let help = format!("did you mean `B`? the columns of `p.csv` are: `station`, `a`, `B`, `c`; {remedy}");
-    assert_eq!(error.help_text(), Some(help.as_str()));
+    let help = "@hint-known-columns(meant=@did-you-mean-prefix(meant=B), file=p.csv, columns=`station`, `a`, `B`, `c`); \
+        @hint-list-option-columns()";
+    assert_like(error.help_text().unwrap(), help);
     let toml = format!("{LISTS}{WIDE}options = {{ a = 2, b = 3 }}\n");
     assert_eq!(location(&toml_error(&toml)), (ErrorKind::ColumnMissing, "election.toml", 13, 1));
 }
@@ -106,18 +119,18 @@ fn missing_option_error_lists_available_columns() {
 fn rejects_column_used_twice() {
     let error = toml_error(&format!("{LISTS}{WIDE}options = {{ a = 2, b = \"a\", c = 4 }}\n"));
     assert_eq!(location(&error), (ErrorKind::Setting, "election.toml", 14, 24));
-    assert_eq!(error.message(), "the column `a` is already assigned to `a`");
+    assert_like(error.message(), "@column-already-assigned(name=`a`, other=a)");
     let error = toml_error(&format!("{LISTS}{WIDE}accounts.issued = [2, 3, 2]\n"));
     assert_eq!(location(&error), (ErrorKind::Setting, "election.toml", 14, 26));
     let error = toml_error(&format!("{LISTS}{WIDE}accounts.invalid = 3\n"));
-    assert_eq!(error.message(), "the column `b` is assigned to both an option and an account");
+    assert_like(error.message(), "@column-option-and-account(column=b)");
 }
 
 #[test]
 fn duplicate_header_error_lists_positions() {
     let error = csv_error("station,есеп,b,c,a,c\n1,1,2,3,4,5\n".as_bytes());
     assert_eq!(location(&error), (ErrorKind::ColumnRepeated, "p.csv", 1, 20));
-    assert_eq!(error.help_text(), Some("refer to the column by its position; the header appears at 4, 6"));
+    assert_like(error.help_text().unwrap(), "@hint-column-positions(positions=4, 6)");
 }
 
 #[test]
@@ -130,13 +143,16 @@ fn named_column_requires_header() {
 fn invalid_file_path_is_reported_with_location() {
     let files = |name: &str| error_after_replace("[\"p.csv\"]", &format!("[\"p.csv\", \"{name}\"]"));
     assert_eq!(location(&files("q.csv")), (ErrorKind::Missing, "election.toml", 11, 19));
-    assert_eq!(files("q.csv").help_text(), Some("did you mean `p.csv`? the folder contains: p.csv"));
+    assert_like(
+        files("q.csv").help_text().unwrap(),
+        "@hint-folder-contents(meant=@did-you-mean-prefix(meant=p.csv), files=p.csv)",
+    );
     assert_eq!(location(&files("q-*.csv")), (ErrorKind::Missing, "election.toml", 11, 19));
     assert_eq!(location(&files("../p.csv")), (ErrorKind::Outside, "election.toml", 11, 19));
     assert_eq!(location(&files("/p.csv")), (ErrorKind::Outside, "election.toml", 11, 19));
     assert_eq!(location(&files("*/p.csv")), (ErrorKind::Missing, "election.toml", 11, 19));
     assert_eq!(location(&files("./p.csv")), (ErrorKind::Setting, "election.toml", 11, 19));
-    assert_eq!(files("./p.csv").message(), "the source lists `p.csv` twice");
+    assert_like(files("./p.csv").message(), "@source-lists-file-twice(path=p.csv)");
 
     let toml = format!("{LISTS}{WIDE}").replace("p.csv", "sub");
     let error = error(&[("election.toml", &toml), ("sub/p.csv", "x")]);
@@ -186,7 +202,7 @@ fn reports_location_of_toml_syntax_error() {
 fn reports_location_of_unknown_key() {
     let unknown = |from: &str, to: &str| {
         let error = error_after_replace(from, to);
-        assert!(error.message().starts_with("there is no key `"), "{error}");
+        assert!(error.message().starts_like("@key-unknown()"), "{error}");
         (error.kind(), error.line().unwrap(), error.column().unwrap())
     };
     assert_eq!(unknown("date = ", "day = 1\ndate = "), (ErrorKind::Syntax, 2, 1));
@@ -197,8 +213,8 @@ fn reports_location_of_unknown_key() {
     assert_eq!(unknown("title = \"Test\"", "title = { kz = \"Сынақ\" }"), (ErrorKind::Syntax, 3, 11));
     let error = error_after_replace("columns.station", "accounts.spoiled = 1\ncolumns.station");
     assert_eq!(location(&error), (ErrorKind::Syntax, "election.toml", 13, 10));
-    assert_eq!(error.message(), "there is no key `spoiled` here");
-    assert!(error.help_text().unwrap().starts_with("the keys are: on_list, "), "{error:?}");
+    assert_like(error.message(), "@key-unknown(given=spoiled)");
+    assert!(error.help_text().unwrap().starts_like("@hint-known-keys(known=on_list, [..])"), "{error:?}");
 }
 
 #[test]
@@ -225,76 +241,46 @@ fn reports_location_of_inconsistent_setting() {
     let options = "option = [{ id = \"a\" }, { id = \"b\" }, { id = \"c\" }]";
     let kind = "kind = \"majilis-list\"";
     for (from, to, line, column, message) in [
-        ("id = \"test\"", "id = \"\"", 1, 6, "an identifier cannot be empty"),
-        ("id = \"test\"", "id = \"a\\nb\"", 1, 6, "an identifier cannot contain a control character"),
-        ("date = 2004-09-19", "date = 2004-09-19T10:00:00", 2, 8, "expected a date without a time"),
-        ("{ id = \"b\" }", "{ id = \"a\" }", 7, 32, "the option `a` is on the ballot paper twice"),
-        ("{ id = \"b\" }", "{ id = \"invalid\" }", 7, 32, "`invalid` is reserved for a line of the protocol"),
-        ("{ id = \"b\" }", "{ id = \"b\", registered = 0 }", 7, 32, "registration order starts at 1, but `b` has 0"),
-        (
-            "{ id = \"b\" }",
-            "{ id = \"b\", role = \"yes\" }",
-            7,
-            32,
-            "the option `b` is an answer, but the contest is not a question",
-        ),
-        (options, "", 5, 6, "the contest has no candidate or list on its ballot paper"),
-        (kind, "kind = \"referendum\"", 7, 18, "the option `a` of a question needs the role `yes` or `no`"),
-        (kind, "kind = \"custom\"", 6, 8, "a custom contest needs a rule"),
-        (kind, "kind = \"senate\"", 6, 8, "this kind of contest is held in constituencies, but none is listed"),
+        ("id = \"test\"", "id = \"\"", 1, 6, "@identifier-empty()"),
+        ("id = \"test\"", "id = \"a\\nb\"", 1, 6, "@identifier-control-character()"),
+        ("date = 2004-09-19", "date = 2004-09-19T10:00:00", 2, 8, "@time-not-allowed()"),
+        ("{ id = \"b\" }", "{ id = \"a\" }", 7, 32, "@option-listed-twice(id=a)"),
+        ("{ id = \"b\" }", "{ id = \"invalid\" }", 7, 32, "@option-id-reserved(id=invalid)"),
+        ("{ id = \"b\" }", "{ id = \"b\", registered = 0 }", 7, 32, "@registration-zero(id=b)"),
+        ("{ id = \"b\" }", "{ id = \"b\", role = \"yes\" }", 7, 32, "@answer-without-question(id=b)"),
+        (options, "", 5, 6, "@contest-has-no-options()"),
+        (kind, "kind = \"referendum\"", 7, 18, "@answer-role-missing(id=a)"),
+        (kind, "kind = \"custom\"", 6, 8, "@custom-rule-missing()"),
+        (kind, "kind = \"senate\"", 6, 8, "@constituencies-missing()"),
+        (kind, "kind = \"majilis-list\"\nconstituencies = \"as-found\"", 7, 18, "@kind-is-nationwide()"),
+        (kind, "kind = \"majilis-list\"\nround = 3", 7, 9, "@round-out-of-range()"),
+        (kind, "kind = \"majilis-list\"\nround = 2\ndate = 2004-10-03", 8, 8, "@lone-second-round()"),
+        (kind, "kind = \"majilis-list\"\nfollows = \"x\"", 7, 11, "@follows-needs-second-round()"),
         (
             kind,
-            "kind = \"majilis-list\"\nconstituencies = \"as-found\"",
-            7,
-            18,
-            "this kind of contest treats the whole nation as one constituency",
-        ),
-        (kind, "kind = \"majilis-list\"\nround = 3", 7, 9, "the round must be 1 or 2"),
-        (
-            kind,
-            "kind = \"majilis-list\"\nround = 2\ndate = 2004-10-03",
-            8,
-            8,
-            "a second round without its first round uses the date of the election and the two candidates on its ballot paper",
-        ),
-        (kind, "kind = \"majilis-list\"\nfollows = \"x\"", 7, 11, "only a second round can follow another contest"),
-        (kind, "kind = \"majilis-list\"\nround = 2\nfollows = \"list\"", 8, 11, "there is no contest `list`"),
-        (
-            kind,
-            "kind = \"majilis-list\"\nround = 2\nfollows = \"lists\"",
+            "kind = \"majilis-list\"\nround = 2\nfollows = \"list\"",
             8,
             11,
-            "`lists` is not a first round of this kind",
+            "@item-not-found(what=contest, name=list)",
         ),
-        ("contest = \"lists\"", "contest = \"list\"", 12, 11, "there is no contest `list`"),
-        ("contest = \"lists\"\n", "", 8, 1, "the source does not say which contest its rows belong to"),
-        (
-            "columns.station",
-            "columns.contest = 1\ncolumns.station",
-            13,
-            19,
-            "the contest can be named or taken from a column, but not both",
-        ),
-        ("columns.station", "options.z = 1\ncolumns.station", 13, 9, "there is no option `z`"),
+        (kind, "kind = \"majilis-list\"\nround = 2\nfollows = \"lists\"", 8, 11, "@not-first-round(contest=lists)"),
+        ("contest = \"lists\"", "contest = \"list\"", 12, 11, "@item-not-found(what=contest, name=list)"),
+        ("contest = \"lists\"\n", "", 8, 1, "@source-contest-missing()"),
+        ("columns.station", "columns.contest = 1\ncolumns.station", 13, 19, "@contest-named-and-column()"),
+        ("columns.station", "options.z = 1\ncolumns.station", 13, 9, "@item-not-found(what=option, name=z)"),
         (
             "columns.station",
             "columns.constituency = 1\ncolumns.station",
             13,
             24,
-            "the contest `lists` has no constituencies",
+            "@contest-without-constituencies(id=lists)",
         ),
-        (
-            "layout = \"wide\"",
-            "layout = \"marks\"",
-            10,
-            10,
-            "the layout of this kind of source must be `wide`, `columns` or `long`",
-        ),
-        ("layout = \"wide\"", "layout = \"long\"", 13, 1, "this layout needs the column `option`"),
+        ("layout = \"wide\"", "layout = \"marks\"", 10, 10, "@layout-of-other-kind(layouts=@protocol-layouts())"),
+        ("layout = \"wide\"", "layout = \"long\"", 13, 1, "@layout-column-missing(key=option)"),
     ] {
         let error = error_after_replace(from, to);
-        assert_eq!((error.kind(), error.message()), (ErrorKind::Setting, message), "{to}");
-        assert_eq!((error.line(), error.column()), (Some(line), Some(column)), "{to}: {}", error.render(false));
+        assert_eq!(error.kind(), ErrorKind::Setting, "{to}");
+        assert_error(&error, message, line, column);
     }
 }
 
@@ -304,8 +290,7 @@ fn rejects_key_from_another_layout() {
         [("columns.votes = 1", "votes", 9, "merged"), ("choices.x = \"a\"", "choices", 1, "accounts")]
     {
         let error = error_after_replace("columns.station", &format!("{line}\ncolumns.station"));
-        assert_eq!(error.message(), format!("there is no key `{key}` here"));
-        assert_eq!((error.line(), error.column()), (Some(13), Some(column)));
+        assert_error(&error, &format!("@key-unknown(given={key})"), 13, column);
         assert!(error.help_text().is_some_and(|keys| keys.contains(own) && !keys.contains("marks")));
     }
 }
@@ -314,19 +299,16 @@ fn rejects_key_from_another_layout() {
 fn rejects_duplicate_region_or_contest() {
     let region = "[[region]]\nid = \"A\"\n";
     let error = toml_error(&format!("{LISTS}{WIDE}{region}{region}"));
-    assert_eq!((error.message(), error.line(), error.column()), ("the region `A` is listed twice", Some(17), Some(6)));
+    assert_error(&error, "@region-listed-twice(id=A)", 17, 6);
     let error =
         toml_error(&format!("{LISTS}[[contest]]\nid = \"lists\"\nkind = \"president\"\noption = [{{ id = \"a\" }}]\n"));
-    assert_eq!(
-        (error.message(), error.line(), error.column()),
-        ("the contest `lists` is listed twice", Some(9), Some(6))
-    );
+    assert_error(&error, "@contest-listed-twice(contest=lists)", 9, 6);
 }
 
 #[test]
 fn rejects_election_without_contest() {
     let error = toml_error("id = \"x\"\ndate = 2004-09-19\ntitle = \"x\"\n");
-    assert_eq!((error.message(), error.line(), error.column()), ("the election has no contest", Some(1), Some(6)));
+    assert_error(&error, "@no-contests()", 1, 6);
 }
 
 /// Returns the error from loading a custom contest with this rule.
@@ -338,36 +320,31 @@ fn rule_error(rule: &str) -> Error {
 #[test]
 fn rejects_invalid_custom_rule() {
     for (text, line, column, message) in [
-        ("rule = \"plurality\"", 9, 8, "this rule needs `seats`"),
-        ("rule = \"plurality\"\nseats = 0", 10, 9, "there must be at least one seat"),
-        ("rule = \"plurality\"\nseats = 1\nrunoff = true", 11, 10, "`runoff` does not apply to this rule"),
-        (
-            "rule = \"majority\"\nbase = \"valid\"\nrunoff = true\nbar = {}",
-            12,
-            7,
-            "a threshold (`bar`) needs exactly one of `more_than` and `not_less_than`",
-        ),
+        ("rule = \"plurality\"", 9, 8, "@rule-key-missing(key=seats)"),
+        ("rule = \"plurality\"\nseats = 0", 10, 9, "@seats-zero()"),
+        ("rule = \"plurality\"\nseats = 1\nrunoff = true", 11, 10, "@key-unused-in-rule(key=runoff)"),
+        ("rule = \"majority\"\nbase = \"valid\"\nrunoff = true\nbar = {}", 12, 7, "@invalid-threshold()"),
         (
             "rule = \"majority\"\nbase = \"valid\"\nrunoff = true\nbar.more_than = \"half\"",
             12,
             17,
-            "`half` is not a share",
+            "@invalid-share(text=half)",
         ),
         (
             "rule = \"majority\"\nbase = \"valid\"\nrunoff = true\nbar.more_than = \"101\"",
             12,
             17,
-            "a share cannot exceed 100%",
+            "@share-exceeds-whole()",
         ),
         (
             "rule = \"majority\"\nbase = \"valid\"\nrunoff = true\nbar.more_than = \"1/0\"",
             12,
             17,
-            "the denominator cannot be zero",
+            "@zero-denominator()",
         ),
     ] {
         let error = rule_error(text);
-        assert_eq!((error.message(), error.line(), error.column()), (message, Some(line), Some(column)), "{text}");
+        assert_error(&error, message, line, column);
     }
 }
 
@@ -375,7 +352,7 @@ fn rejects_invalid_custom_rule() {
 fn rejects_mixing_protocols_and_ballots() {
     let ballots = WIDE.replace("protocols", "ballots").replace("wide", "marks");
     let error = toml_error(&format!("{LISTS}{WIDE}{ballots}"));
-    assert_eq!(error.message(), "`lists` would be counted from protocols and from ballots");
+    assert_like(error.message(), "@source-counted-twice(id=lists)");
     assert_eq!((error.kind(), error.line()), (ErrorKind::Setting, Some(19)));
 }
 
@@ -383,24 +360,18 @@ fn rejects_mixing_protocols_and_ballots() {
 fn rejects_decision_with_invalid_references() {
     let decision = |from: &str, to: &str| {
         let text = "[[decision]]\ncontest = \"lists\"\nquestion = \"seat\"\namong = [\"a\", \"b\"]\nchosen = [\"a\"]\nby = \"lot\"\nauthor = \"CEC\"\ndate = 2004-09-25\n";
-        let error = toml_error(&format!("{LISTS}{WIDE}{}", text.replace(from, to)));
-        (error.message().to_owned(), error.line().unwrap(), error.column().unwrap())
+        toml_error(&format!("{LISTS}{WIDE}{}", text.replace(from, to)))
     };
-    let expected = |message: &str, line, column| (message.to_owned(), line, column);
-    assert_eq!(decision("\"lists\"", "\"liste\""), expected("there is no contest `liste`", 15, 11));
-    assert_eq!(
-        decision("among = [\"a\"", "among = [\"z\""),
-        expected("the decision chose `a`, who is not among those it concerns", 18, 11)
-    );
-    assert_eq!(decision("\"b\"]", "\"z\"]"), expected("there is no option `z`", 17, 15));
-    assert_eq!(decision("\"b\"]", "\"a\"]"), expected("`a` is named twice", 17, 15));
-    assert_eq!(
-        decision("\"seat\"", "\"missing-figure\""),
-        expected("a decision cannot replace a missing figure", 16, 12)
-    );
-    assert_eq!(
-        decision("question", "constituency = \"x\"\nquestion"),
-        expected("there is no constituency `x`", 16, 16)
+    assert_error(&decision("\"lists\"", "\"liste\""), "@item-not-found(what=contest, name=liste)", 15, 11);
+    assert_error(&decision("among = [\"a\"", "among = [\"z\""), "@decision-chose-outsider(name=a)", 18, 11);
+    assert_error(&decision("\"b\"]", "\"z\"]"), "@item-not-found(what=option, name=z)", 17, 15);
+    assert_error(&decision("\"b\"]", "\"a\"]"), "@named-twice(id=a)", 17, 15);
+    assert_error(&decision("\"seat\"", "\"missing-figure\""), "@decision-for-missing-figure()", 16, 12);
+    assert_error(
+        &decision("question", "constituency = \"x\"\nquestion"),
+        "@item-not-found(what=constituency, name=x)",
+        16,
+        16,
     );
 }
 
@@ -410,7 +381,7 @@ fn rejects_acceptance_without_matching_finding() {
         "[[acceptance]]\ncode = \"station-missing\"\nauthor = \"CEC\"\ndate = 2004-09-25\nreason = \"burnt\"\n";
     let error = toml_error(&format!("{LISTS}{WIDE}{acceptance}"));
     assert_eq!((error.kind(), error.line(), error.column()), (ErrorKind::Setting, Some(15), Some(8)));
-    assert_eq!(error.message(), "there is no finding `station-missing` that matches this acceptance");
+    assert_like(error.message(), "@acceptance-unmatched(code=station-missing)");
 }
 
 #[test]
@@ -419,15 +390,15 @@ fn rejects_invalid_register() {
         "{LISTS}{WIDE}[register]\nfile = \"s.csv\"\ncolumns = {{ station = \"station\", on_list = \"voters\" }}\n"
     );
     for (rows, line, column, message) in [
-        ("1,700\n2,7OO\n", 3, 3, "`7OO` is not a whole number"),
-        ("1,700\n1,700\n", 3, 1, "the station `1` is already listed on line 2"),
-        ("1\n", 2, 1, "the row has 1 cell instead of 2"),
-        (",7\n", 2, 1, "the station has no name"),
+        ("1,700\n2,7OO\n", 3, 3, "@figure-not-integer(cell=7OO)"),
+        ("1,700\n1,700\n", 3, 1, "@station-already-listed(name=1, line=2)"),
+        ("1\n", 2, 1, "@row-cell-count(cells=1, expected=2, cells-plural=one)"),
+        (",7\n", 2, 1, "@station-name-missing()"),
     ] {
         let register = format!("station,voters\n{rows}");
         let error = error(&[("election.toml", &toml), ("p.csv", "station,a,b,c\n1,1,2,3\n"), ("s.csv", &register)]);
         assert_eq!(location(&error), (ErrorKind::Register, "s.csv", line, column));
-        assert_eq!(error.message(), message);
+        assert_like(error.message(), message);
     }
 }
 
@@ -440,29 +411,23 @@ fn rejects_overflowing_vote_sum() {
 #[test]
 fn rejects_invisible_characters_in_names() {
     for (id, message) in [
-        ("a ", "the identifier `a ` begins or ends with whitespace"),
-        ("\\u00a0a", "the identifier `\u{a0}a` begins or ends with whitespace"),
-        ("a\\u200b", "an identifier cannot contain the invisible character U+200B"),
-        ("a\\u202e", "an identifier cannot contain the invisible character U+202E"),
+        ("a ", "@identifier-whitespace(text=a )"),
+        ("\\u00a0a", "@identifier-whitespace(text=\u{a0}a)"),
+        ("a\\u200b", "@invisible-character(what=@noun-identifier(), code=200B)"),
+        ("a\\u202e", "@invisible-character(what=@noun-identifier(), code=202E)"),
     ] {
         let error = error_after_replace("option = [{ id = \"a\" }", &format!("option = [{{ id = \"{id}\" }}"));
         assert_eq!(location(&error), (ErrorKind::Setting, "election.toml", 7, 18), "{id}");
-        assert_eq!(error.message(), message);
+        assert_like(error.message(), message);
     }
-    for (name, character) in
-        [("x\\u202ey", "U+202E"), ("x\\u2066", "U+2066"), ("x\\ny", "U+000A"), ("\\u001b[1m", "U+001B")]
-    {
-        let message = format!("a name cannot contain the invisible character {character}");
+    for (name, character) in [("x\\u202ey", "202E"), ("x\\u2066", "2066"), ("x\\ny", "000A"), ("\\u001b[1m", "001B")] {
+        let message = format!("@invisible-character(what=@noun-name(), code={character})");
         let error = error_after_replace("title = \"Test\"", &format!("title = {{ ru = \"{name}\" }}"));
-        assert_eq!(
-            (location(&error), error.message()),
-            ((ErrorKind::Setting, "election.toml", 3, 9), message.as_str())
-        );
+        assert_eq!(location(&error), (ErrorKind::Setting, "election.toml", 3, 9));
+        assert_like(error.message(), &message);
         let error = error_after_replace("{ id = \"b\" }", &format!("{{ id = \"b\", name = \"{name}\" }}"));
-        assert_eq!(
-            (location(&error), error.message()),
-            ((ErrorKind::Setting, "election.toml", 7, 44), message.as_str())
-        );
+        assert_eq!(location(&error), (ErrorKind::Setting, "election.toml", 7, 44));
+        assert_like(error.message(), &message);
     }
 }
 
@@ -480,7 +445,7 @@ fn acceptance_requires_author_and_reason() {
         let reason = error_for(&acceptance("\"x\"", blank));
         assert_eq!((reason.file(), reason.line(), reason.column()), ("election.toml", Some(12), Some(10)), "{reason}");
     }
-    assert_eq!(error_for(&acceptance("\"…\"", "\"x\"")).message(), "`…` is not a valid author");
+    assert_like(error_for(&acceptance("\"…\"", "\"x\"")).message(), "@placeholder-text(value=…, what=author)");
 }
 
 #[test]
@@ -488,7 +453,7 @@ fn rejects_duplicate_acceptance() {
     let entry = acceptance("\"x\"", "\"\"\"two\nlines\"\"\"");
     let error = toml_error(&format!("{LISTS}{entry}{entry}{WIDE}"));
     assert_eq!(location(&error), (ErrorKind::Setting, "election.toml", 15, 8));
-    assert_eq!(error.message(), "`cell-empty` is accepted twice");
+    assert_like(error.message(), "@accepted-twice(code=cell-empty)");
 }
 
 #[test]
@@ -496,5 +461,5 @@ fn decision_requires_author() {
     let decision = "[[decision]]\ncontest = \"lists\"\nquestion = \"seat\"\namong = [\"a\", \"b\"]\nchosen = [\"a\"]\nby = \"lot\"\n";
     let error = toml_error(&format!("{LISTS}{decision}author = \"…\"\ndate = 2004-09-25\n{WIDE}"));
     assert_eq!(location(&error), (ErrorKind::Setting, "election.toml", 14, 10));
-    assert_eq!(error.message(), "`…` is not a valid author");
+    assert_like(error.message(), "@placeholder-text(value=…, what=author)");
 }

@@ -6,6 +6,7 @@ use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
 use saylau_ingest::{ContestKind, CsvFile, Import, ImportError};
 use saylau_tally::count::Account;
+use saylau_testing::is_exhaustive;
 
 const NAMES: [&str; 5] = ["Akhmetov", "Berikova", "Omarov", "Valiev", "Zhunusova"];
 
@@ -53,7 +54,7 @@ fn tables(labels: &[&str], stations: &[(usize, &[u64])]) -> [(String, Vec<Vec<St
 
 proptest! {
     #![proptest_config(ProptestConfig {
-        cases: if crate::is_exhaustive() { 32 } else { 8 },
+        cases: if is_exhaustive() { 32 } else { 8 },
         max_global_rejects: 8,
         rng_seed: RngSeed::Fixed(1999),
         failure_persistence: None,

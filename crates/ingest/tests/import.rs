@@ -2,6 +2,7 @@
 
 use saylau_ingest::{Column, ContestKind, Count, CsvFile, CustomRule, ErrorKind, Import, Undecided, Verdict};
 use saylau_tally::{Base, ListSettings, Method, Threshold, ThresholdIn};
+use saylau_testing::Like;
 
 fn import(kind: ContestKind, text: &str) -> Import {
     Import::new(kind, "1999-01-10".parse().unwrap()).file(CsvFile::bytes("a.csv", text))
@@ -167,7 +168,7 @@ fn round_column_needs_runoff_date() {
     let text = "stage,candidate,votes\n1,Ash,45\n1,Elm,33\n1,Oak,21\n2,Ash,44\n2,Elm,47\n";
     let rounds = president(text).column("stage", Column::Round);
     assert_eq!(questions(&rounds), ["rounds "]);
-    assert!(answered(rounds.clone()).read().unwrap_err().message().contains("has a placeholder"));
+    assert!(answered(rounds.clone()).read().unwrap_err().message().contains_like("@answer-has-placeholder()"));
     assert_eq!(verdict(&rounds.option("second-date", "1999-01-24")), Verdict::Elected("Elm".into()));
 }
 
@@ -198,16 +199,20 @@ fn numeric_header_is_not_a_position() {
 #[test]
 fn invalid_setting_or_file_is_an_error() {
     for (import, kind, fragment) in [
-        (president("choice\nAsh\n").column("nr", Column::Ballot), ErrorKind::Setting, "no column `nr`"),
-        (president("choice\nAsh\n").option("header", "x"), ErrorKind::Setting, "--header takes"),
-        (president("choice\nAsh\n").option("seats", "3"), ErrorKind::Setting, "unknown option"),
-        (president("choice\nAsh\n").voters_in("North", 9), ErrorKind::Setting, "no constituency “North”"),
-        (president("choice\nAsh\n").law("1066"), ErrorKind::Setting, "unknown edition"),
-        (president(""), ErrorKind::Setting, "a.csv: The file has no rows. [unreadable]"),
+        (president("choice\nAsh\n").column("nr", Column::Ballot), ErrorKind::Setting, "@column-name-unknown(name=nr)"),
+        (president("choice\nAsh\n").option("header", "x"), ErrorKind::Setting, "@invalid-header-option()"),
+        (president("choice\nAsh\n").option("seats", "3"), ErrorKind::Setting, "@unknown-option()"),
+        (
+            president("choice\nAsh\n").voters_in("North", 9),
+            ErrorKind::Setting,
+            "@constituency-not-in-files(name=North)",
+        ),
+        (president("choice\nAsh\n").law("1066"), ErrorKind::Setting, "@edition-not-found()"),
+        (president(""), ErrorKind::Setting, "a.csv: @file-has-no-rows() [unreadable]"),
         (president("choice\nAsh\n").file("no/such.csv"), ErrorKind::Missing, "no/such.csv"),
     ] {
         let error = import.read().unwrap_err();
-        assert!(error.kind() == kind && error.to_string().contains(fragment), "{:?}: {error}", error.kind());
+        assert!(error.kind() == kind && error.to_string().contains_like(fragment), "{:?}: {error}", error.kind());
         assert!(!error.to_string().contains("election.toml:"), "{error}");
     }
 }
@@ -225,5 +230,5 @@ fn allocates_constituency_seats_under_national_threshold() {
     let national = settings.threshold_in(ThresholdIn::Nation);
     assert_eq!(south(national.clone()), seats(0, 2));
     assert_eq!(south(national.list_threshold("Marsh", Threshold::percent(0).unwrap())), seats(1, 1));
-    assert!(lists.read().unwrap_err().message().contains("no seats are given for the constituency “South”"));
+    assert!(lists.read().unwrap_err().message().contains_like("@constituency-seats-missing(id=South)"));
 }

@@ -23,8 +23,3 @@ mod register;
 mod revisions;
 mod unstated;
 mod versions;
-
-/// Returns `true` if `SAYLAU_EXHAUSTIVE` is set, as it is in `.ci/run`. Otherwise long sweeps take a sample.
-fn is_exhaustive() -> bool {
-    std::env::var_os("SAYLAU_EXHAUSTIVE").is_some()
-}

@@ -7,6 +7,7 @@
 use crate::folder::folder_from_bytes;
 use saylau_ingest::{Loaded, Options, load};
 use saylau_sources::error::{Error, ErrorKind};
+use saylau_testing::stride;
 
 const TOML: &str = r#"id = "test"
 date = 2004-09-19
@@ -403,7 +404,7 @@ fn assert_consistent(outcome: Result<Loaded, Error>, context: &str) {
 
 /// Returns the offsets below `len`: every seventh from `first`, or all in an exhaustive run.
 fn offsets(first: usize, len: usize) -> impl Iterator<Item = usize> {
-    let stride = if crate::is_exhaustive() { 1 } else { 7 };
+    let stride = stride(7);
     (first % stride..len).step_by(stride)
 }
 

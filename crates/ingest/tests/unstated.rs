@@ -5,6 +5,7 @@ use saylau_ingest::Loaded;
 use saylau_tally::count::Account;
 use saylau_tally::finding::Severity;
 use saylau_tally::outcome::Value;
+use saylau_testing::{Like, assert_like};
 
 pub(crate) const PAIR: &str = "option = [{ id = \"a\" }, { id = \"b\" }]\n";
 pub(crate) const ANSWERS: &str = "option = [{ id = \"a\", role = \"yes\" }, { id = \"b\", role = \"no\" }]\n";
@@ -52,7 +53,7 @@ fn accounts(loaded: &Loaded, account: Account) -> Vec<Option<u64>> {
 fn assumes_zero_invalid_only_if_unreported() {
     let all = load_assuming_zero("1999-01-10", "president", PAIR, "station,a,b\n1,900,100\n");
     assert_eq!(accounts(&all, Account::Invalid), [Some(0)]);
-    assert_eq!(assumption_texts(&all, Severity::Note), ["The tables state no invalid ballots, so none are counted."]);
+    assert_like(assumption_texts(&all, Severity::Note).join("\n"), "@no-invalid-ballots-stated(beyond=)");
     assert_eq!(tipping_points(&all), [0; 0]);
 
     let some = load_assuming_zero(
@@ -62,8 +63,8 @@ fn assumes_zero_invalid_only_if_unreported() {
         "station,a,b,invalid,blank\n1,90,10,4,\n2,80,10,,\n3,70,10,,2\n",
     );
     assert_eq!(accounts(&some, Account::Invalid), [Some(4), Some(0), Some(2)]);
-    let note = "2 of 3 stations state no invalid ballots, so none are counted there except blank and overvoted ones.";
-    assert_eq!(assumption_texts(&some, Severity::Note)[0], note);
+    let note = "@some-invalid-ballots-unstated(some=2, all=3, beyond=@except-blank-and-overvoted())";
+    assert_like(assumption_texts(&some, Severity::Note)[0], note);
 
     let boxes = load_assuming_zero("1999-01-10", "president", PAIR, "station,a,b,in_boxes\n1,90,10,104\n2,80,10,\n");
     assert_eq!(accounts(&boxes, Account::InBoxes), [Some(104), Some(90)]);
@@ -107,8 +108,8 @@ fn warning_names_constituency() {
         &format!("constituencies = \"as-found\"\n{PAIR}"),
         table,
     );
-    let warning = "This outcome holds if no invalid ballots were left out in constituency 2; 2 would change it.";
-    assert_eq!(assumption_texts(&loaded, Severity::Warning), [warning]);
+    let warning = "@outcome-assumes-no-invalid(place=@in-constituency(name=2), fewest=2)";
+    assert_like(assumption_texts(&loaded, Severity::Warning).join("\n"), warning);
 }
 
 #[test]
@@ -145,7 +146,7 @@ fn correction_accepts_empty_or_zero_old_value() {
     let loaded =
         loaded(&[("election.toml", &toml("1999-01-10", &contest, table)), ("p.csv", table), ("c.csv", &corrections)]);
     assert_eq!(accounts(&loaded, Account::Invalid), [3, 4, 0, 0, 0].map(Some));
-    assert!(assumption_texts(&loaded, Severity::Note)[0].starts_with("2 of 5 stations"));
+    assert!(assumption_texts(&loaded, Severity::Note)[0].starts_like("@some-invalid-ballots-unstated(some=2, all=5)"));
     assert_eq!(loaded.corrections.unwrap().iter().map(|item| item.old).collect::<Vec<_>>(), [Some(0), Some(0), None]);
 }
 
@@ -157,12 +158,12 @@ fn electors_present_require_single_sitting() {
     let item = "station,a,b\n1,20,5\n";
     assert_eq!(accounts(&read("2014-10-01", &college("senate", 30), item), Account::Present), [Some(30)]);
     for (contest, table, fragment) in [
-        (college("maslikhat", 30), item, "only the Senate"),
-        (college("senate", 41), item, "41 electors are present, but there are only 40"),
-        (college("senate", 30), "station,a,b\n1,10,5\n2,9,1\n", "several stations"),
-        (college("senate", 30), "station,a,b,present\n1,20,5,29\n", "29 electors were present"),
+        (college("maslikhat", 30), item, "@present-senate-only()"),
+        (college("senate", 41), item, "@present-exceeds-electors(present=41, entitled=40)"),
+        (college("senate", 30), "station,a,b\n1,10,5\n2,9,1\n", "@present-several-stations()"),
+        (college("senate", 30), "station,a,b,present\n1,20,5,29\n", "@files-state-present(stated=29)"),
     ] {
         let message = error(&[("election.toml", &toml("2014-10-01", &contest, table)), ("p.csv", table)]).to_string();
-        assert!(message.contains(fragment), "{message}");
+        assert!(message.contains_like(fragment), "{message}");
     }
 }

@@ -368,6 +368,7 @@ pub(crate) fn input_changed_error(file: &Path) -> Error {
 #[cfg(test)]
 mod tests {
     use saylau_tally::Kind;
+    use saylau_testing::Like;
 
     use super::*;
     use crate::{Election, Input};
@@ -382,7 +383,7 @@ mod tests {
         fs::write(&file, format!("{ballots}4,A,Elm\n")).unwrap();
 
         let error = result.write_to(dir.path().join("a/out")).unwrap_err().to_string();
-        assert!(error.contains("changed while it was being counted"), "{error}");
+        assert!(error.contains_like("@input-changed()"), "{error}");
         assert_eq!(fs::read_dir(dir.path()).unwrap().count(), 1);
     }
 }

@@ -283,6 +283,7 @@ fn unquoted_positions(text: &str, predicate: impl Fn(char) -> bool) -> impl Iter
 #[cfg(test)]
 mod tests {
     use jiff::civil::date;
+    use saylau_testing::Like;
 
     use super::*;
 
@@ -328,20 +329,20 @@ mod tests {
     #[test]
     fn rejects_invalid_allowed_signers() {
         let cases = [
-            (format!("a {ED}b {ED}"), "line 2: this is also the key of `a`"),
-            (format!("a {ED}b {P256}"), "but the commission has only 1"),
-            (format!("a cert-authority {ED}"), "line 1: the option `cert-authority`"),
-            (format!("a valid-after=\"soon\" {ED}"), "`soon` is not a timestamp"),
-            (format!("a namespaces=\"git\" {ED}"), "none of its keys can sign"),
-            (format!("a namespaces=\"!saylau,*\" {ED}"), "none of its keys can sign"),
-            (format!("a namespaces=\"*,!s?y*\" {ED}"), "none of its keys can sign"),
-            (format!("a namespaces=\"!file\" {ED}"), "none of its keys can sign"),
-            ("a ssh-ed25519 AAAA".to_owned(), "line 1: not an OpenSSH public key"),
-            (String::new(), "none of its keys can sign"),
+            (format!("a {ED}b {ED}"), "line 2: @key-shared(owner=a)"),
+            (format!("a {ED}b {P256}"), "@more-keys-than-members(members=1)"),
+            (format!("a cert-authority {ED}"), "line 1: @signer-option-unsupported(option=cert-authority)"),
+            (format!("a valid-after=\"soon\" {ED}"), "@invalid-timestamp(value=soon)"),
+            (format!("a namespaces=\"git\" {ED}"), "@no-signing-keys()"),
+            (format!("a namespaces=\"!saylau,*\" {ED}"), "@no-signing-keys()"),
+            (format!("a namespaces=\"*,!s?y*\" {ED}"), "@no-signing-keys()"),
+            (format!("a namespaces=\"!file\" {ED}"), "@no-signing-keys()"),
+            ("a ssh-ed25519 AAAA".to_owned(), "line 1: @not-public-key()"),
+            (String::new(), "@no-signing-keys()"),
         ];
         for (text, reason) in cases {
             let error = AllowedSigners::read(&text, 1).unwrap_err();
-            assert!(error.to_string().contains(reason), "{text}: {error}");
+            assert!(error.to_string().contains_like(reason), "{text}: {error}");
         }
     }
 }

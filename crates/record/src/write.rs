@@ -205,6 +205,7 @@ fn has_format(bytes: &[u8], form: &Form) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use saylau_testing::Like;
     use tempfile::TempDir;
 
     use super::*;
@@ -251,7 +252,7 @@ mod tests {
         let (folder, staging, staged, out) = setup();
         // The target did not exist when this run checked, but now contains a result.
         let error = put(&staged, &out, false).unwrap_err().to_string();
-        assert!(error.contains("another run wrote") && error.contains("at the same time"), "{error}");
+        assert!(error.contains_like("@concurrent-write()") && error.contains_like("@concurrent-write()"), "{error}");
         drop(staging);
         assert_eq!(fs::read_to_string(out.join("record.json")).unwrap(), "old");
         assert_eq!(names(&folder), ["result"]);
@@ -260,7 +261,7 @@ mod tests {
             let (_folder, _staging, staged, out) = setup();
             fs::remove_dir_all(&out).unwrap();
             let error = put(&staged, &out).unwrap_err().to_string();
-            assert!(error.contains("at the same time"), "{error}");
+            assert!(error.contains_like("@concurrent-write()"), "{error}");
         }
     }
 

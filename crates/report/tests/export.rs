@@ -13,6 +13,7 @@ use saylau_report::{export, export_at, write};
 use saylau_tally::count::{Account, Count};
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::text::Id;
+use saylau_testing::Like;
 
 use crate::samples::{Sample, all, decided, id, majilis_2004, provisional};
 
@@ -303,13 +304,13 @@ fn unsigned_final_count_is_unofficial_complete() {
 fn non_final_result_has_no_outcome() {
     let what_if = decided(majilis_2004().election, "1998", majilis_2004().counts);
     for (sample, status, words) in [
-        (provisional(), "unofficial-partial", "Not decided"),
-        (what_if, "unofficial-complete", "not by the law of the day of voting"),
+        (provisional(), "unofficial-partial", "@state-open()"),
+        (what_if, "unofficial-complete", "@state-other-edition()"),
     ] {
         let exported = Exported::new(&sample);
         let (report, package) = (exported.report(), exported.json("datapackage.json"));
         assert_eq!([&report["Status"], &package["status"]], [status, status]);
-        assert!(report["Notes"].as_str().unwrap().ends_with(words), "{}", report["Notes"]);
+        assert!(report["Notes"].as_str().unwrap().ends_like(words), "{}", report["Notes"]);
         assert_eq!(report["Notes"], package["description"]);
         assert!(!report.to_string().contains("\"seats\""));
     }
@@ -407,7 +408,12 @@ fn overwrites_only_an_earlier_export() {
     fs::write(out.join("letter.txt"), "dear newsroom").unwrap();
     let error = export(&result, &out).unwrap_err();
     assert_eq!(error.code(), "result-not-a-result");
-    assert!(error.to_string().contains("not an earlier export (it contains `letter.txt`)"), "{error}");
+    assert!(
+        error
+            .to_string()
+            .contains_like("@folder-not-replaceable(name=export, reason=@reason-extra-file(name=letter.txt))"),
+        "{error}"
+    );
     assert_eq!(read_folder(&out).len(), 7);
     // A result and an export never overwrite each other.
     fs::remove_file(out.join("letter.txt")).unwrap();
@@ -430,7 +436,10 @@ fn rejects_altered_truncated_or_missing_result() {
         fs::write(result.join(file), bytes).unwrap();
         let error = export(&result, &out).unwrap_err();
         assert_eq!(error.code(), "result-not-to-export", "{error}");
-        assert!(error.to_string().contains(file) && error.to_string().contains("saylau verify"), "{error}");
+        assert!(
+            error.to_string().contains(file) && error.to_string().contains_like("@reason-not-verified()"),
+            "{error}"
+        );
         assert!(!out.exists());
         fs::write(result.join(file), whole).unwrap();
     };

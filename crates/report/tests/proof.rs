@@ -6,6 +6,7 @@ use saylau_record::proof::{At, PartOf, Proof, Refusal, Step, Subject, Wanted, pr
 use saylau_report::{Documents, proof_page, render_disproved};
 use saylau_tally::count::ContestCount;
 use saylau_tally::text::Language;
+use saylau_testing::Like;
 
 use crate::samples::{Sample, all, constituencies, id, majilis_2004};
 
@@ -250,7 +251,7 @@ fn detects_record_that_contradicts_its_root() {
 fn reports_missing_or_ambiguous_subject() {
     let fixture = Fixture::new(&majilis_2004());
     let error = fixture.prove(&wanted("lists", "AKM-9")).unwrap_err().to_string();
-    assert!(error.contains("no row for contest `lists`, station `AKM-9`"), "{error}");
+    assert!(error.contains_like("@result-row-not-found(wanted=contest `lists`, station `AKM-9`)"), "{error}");
     let sample = constituencies();
     let all = Wanted { contest: Some(count_with_distinct_papers(&sample).contest.clone()), ..Wanted::default() };
     let error = Fixture::new(&sample).prove(&all).unwrap_err().to_string();
@@ -264,8 +265,8 @@ fn page_shows_figures_in_three_languages() {
     let Subject::Station { count, .. } = &proof.subject else { panic!("a station") };
     let page = String::from_utf8(proof_page(&proof, fixture.documents.record()).unwrap()).unwrap();
     let figure = saylau_i18n::numbers::whole(count.votes[0], Language::English);
-    for text in ["lang=\"kk\"", "lang=\"ru\"", "lang=\"en\"", "Polling station AKM-2", &proof.root, &figure] {
-        assert!(page.contains(text), "{text}");
+    for text in ["lang=\"kk\"", "lang=\"ru\"", "lang=\"en\"", "@proof-station(stations=AKM-2)", &proof.root, &figure] {
+        assert!(page.contains_like(text), "{text}");
     }
     assert!(!page.contains("proof-kicker"), "a message is missing");
     // The constituency is omitted if the contest has only one.

@@ -12,6 +12,7 @@ use saylau_tally::election::ContestKind;
 use saylau_tally::finding::Severity;
 use saylau_tally::rules::CustomRule;
 use saylau_tally::text::{Language, Text};
+use saylau_testing::{Like, assert_like};
 
 use crate::samples::{all, constituencies, decided, id, majilis_2004, provisional, unresolved};
 use crate::station_decoder;
@@ -186,7 +187,7 @@ fn verdict_suggests_inputs_option() {
     write(&out, &majilis_2004().certification()).unwrap();
     let text = render_verification(&verify(&out, None).unwrap(), Language::English);
     let first = text.lines().next().unwrap();
-    assert!(first.contains("only these files can show: name their folder with --inputs"), "{first}");
+    assert!(first.contains_like("@verdict-passed-in-part()"), "{first}");
 }
 
 #[test]
@@ -231,7 +232,7 @@ fn does_not_overwrite_foreign_record() {
     let folder = tempfile::tempdir().unwrap();
     fs::write(folder.path().join("record.json"), "{\"format\":\"diary\"}").unwrap();
     let error = write(folder.path(), &majilis_2004().certification()).unwrap_err().to_string();
-    assert!(error.contains("written by another program"), "{error}");
+    assert!(error.contains_like("@reason-foreign-format()"), "{error}");
 }
 
 #[test]
@@ -240,18 +241,18 @@ fn summary_shows_seats_and_arithmetic() {
     let documents = Documents::of(&sample.certification()).unwrap();
     let record = documents.record();
     let text = render_text(record, Language::English, true);
-    assert!(text.contains("Otan wins 7 of the 10 seats."), "{text}");
-    assert!(text.contains("Other seats: Ak Zhol\u{a0}— 1, Asar\u{a0}— 1, AIST bloc\u{a0}— 1."), "{text}");
+    assert!(text.contains_like("@headline-seats(option=Otan, seats=7, all=10)"), "{text}");
+    assert!(text.contains_like("@stand-others(list=Ak Zhol\u{a0}— 1, Asar\u{a0}— 1, AIST bloc\u{a0}— 1)"), "{text}");
     assert!(text.contains("336,177 × 100 = 33,617,700 > 7 × 4,757,773 = 33,304,411"), "{text}");
-    assert!(text.contains("Law on Elections, Art. 97-1"), "{text}");
-    assert!(render_text(record, Language::Russian, true).contains("Закон о выборах, ст. 43, п. 5"));
-    assert!(render_text(record, Language::Kazakh, true).contains("Сайлау туралы заң, 43-бап 5-тармақ"));
+    assert!(text.contains_like("@act-elections(), Art. 97-1"), "{text}");
+    assert!(render_text(record, Language::Russian, true).contains_like("@ru:act-elections(), ст. 43, п. 5"));
+    assert!(render_text(record, Language::Kazakh, true).contains_like("@kk:act-elections(), 43-бап 5-тармақ"));
 }
 
 #[test]
 fn missing_folder_error_names_path() {
     let error = verify(Path::new("no/such/result"), None).unwrap_err().to_string();
-    assert!(error.starts_with("cannot read ") && error.contains("no/such/result"), "{error}");
+    assert!(error.starts_like("@cannot-read-result()") && error.contains("no/such/result"), "{error}");
 }
 
 #[test]
@@ -263,7 +264,7 @@ fn every_sample_verifies_with_its_inputs() {
         let verification = verify(&out, Some(&sample.certification())).unwrap();
         assert!(verification.passed(), "{name}: {:?}", verification.first_failure());
         let text = render_verification(&verification, Language::English);
-        assert!(text.contains("The result is verified"), "{text}");
+        assert!(text.contains_like("@verdict-passed()"), "{text}");
     }
 }
 
@@ -320,7 +321,7 @@ fn refusal_counts_omitted_findings() {
     sample.findings = (0..150).map(|number| blocking.clone().station(&id(&format!("S-{number:03}")))).collect();
     let text = render_refusal(&sample.certification(), Language::English);
     assert_eq!(text.matches("(station S-").count(), 20, "{text}");
-    assert!(text.contains("and 130 more of boxes-not-accounted"), "{text}");
+    assert!(text.contains_like("@refusal-more(findings=130, code=boxes-not-accounted)"), "{text}");
 }
 
 #[test]
@@ -366,7 +367,7 @@ fn open_findings_suppress_decision_snippet() {
         sample.findings = vec![saylau_tally::finding::Finding { contest: about, ..finding.clone() }];
         let text = render_refusal(&sample.certification(), Language::English);
         assert_eq!(text.contains("[[decision]]"), offered, "{text}");
-        assert_ne!(text.contains("Correct the errors above first"), offered, "{text}");
+        assert_ne!(text.contains_like("@refusal-findings-first()"), offered, "{text}");
     }
 }
 
@@ -380,10 +381,12 @@ fn equal_remainders_ask_for_registration_order() {
     ] {
         let text = render_refusal(&equal_remainders(orders).certification(), Language::English);
         assert_eq!(text.contains("[[decision]]"), missing.is_none(), "{text}");
-        assert_eq!(text.contains("State registered = 1, 2, … for the lists"), missing.is_some(), "{text}");
+        assert_eq!(text.contains_like("@refusal-registered()"), missing.is_some(), "{text}");
         match missing {
-            Some(missing) => assert!(text.contains(&format!("registration is not stated for {missing}.")), "{text}"),
-            None => assert!(text.contains("The order of registration does not decide it."), "{text}"),
+            Some(missing) => {
+                assert!(text.contains_like(&format!("@registration-missing(missing={missing})")), "{text}")
+            }
+            None => assert!(text.contains_like("@step-remainders-equal()"), "{text}"),
         }
     }
     let solved = equal_remainders([Some(2), Some(1)]).certification().can_be_certified();
@@ -414,9 +417,9 @@ fn other_edition_is_stated() {
     let what_if = decided(sample.election, "1998", sample.counts);
     let documents = Documents::of(&what_if.certification()).unwrap();
     let text = render_text(documents.record(), Language::English, true);
-    assert!(text.contains("not by that of the day of voting (2004)"), "{text}");
+    assert!(text.contains_like("@state-other-edition-than(day=2004)"), "{text}");
     let page = String::from_utf8(documents.file("report.html").unwrap().to_vec()).unwrap();
-    assert!(page.contains("On the day of voting, the law of 2004 was in force."));
+    assert!(page.contains_like("@text-other-edition(name=2004)"));
 }
 
 #[test]
@@ -427,20 +430,14 @@ fn other_edition_never_appears_final() {
         what_if.provisional = provisional;
         let documents = Documents::of(&what_if.certification()).unwrap();
         let second_line = |language| render_text(documents.record(), language, true).lines().nth(1).unwrap().to_owned();
-        assert_eq!(
-            second_line(Language::English),
-            "Decided by the law of 1998, not by that of the day of voting (2004)"
-        );
-        assert_eq!(
-            second_line(Language::Russian),
-            "Применена редакция 1998, а не действовавшая в день голосования (2004)"
-        );
-        assert_eq!(second_line(Language::Kazakh), "Дауыс беру күнгі редакция (2004) емес, 1998 редакциясы қолданылды");
+        assert_like(second_line(Language::English), "@state-other-edition-than(name=1998, day=2004)");
+        assert_like(second_line(Language::Russian), "@ru:state-other-edition-than(name=1998, day=2004)");
+        assert_like(second_line(Language::Kazakh), "@kk:state-other-edition-than(day=2004, name=1998)");
         let page = std::str::from_utf8(documents.file("report.html").unwrap()).unwrap();
         assert!(!page.contains("state final") && !page.contains("state ok"));
         assert_eq!(page.matches("<li class=\"state now\">Decided by the law of 1998").count(), 1);
         assert!(
-            page.contains("content: \"Дауыс беру күнгі заң емес, 1998 редакциясы"),
+            page.contains_like("content: \"@kk:state-other-edition(name=1998)"),
             "every printed sheet has the banner"
         );
         let folder = tempfile::tempdir().unwrap();
@@ -448,7 +445,7 @@ fn other_edition_never_appears_final() {
         documents.write(&out).unwrap();
         let text = render_verification(&verify(&out, None).unwrap(), Language::English);
         let first = text.lines().next().unwrap();
-        assert!(first.contains("a what-if under the version “1998” of the law"), "{first}");
+        assert!(first.contains_like("@standing-what-if(name=1998)"), "{first}");
         assert_eq!(first.contains("provisional"), provisional, "{first}");
     }
 }
@@ -461,7 +458,7 @@ fn verdict_mentions_provisional_status() {
         write(&out, &sample.certification()).unwrap();
         let verification = verify(&out, Some(&sample.certification())).unwrap();
         let text = render_verification(&verification, Language::English);
-        assert_eq!(text.lines().next().unwrap().contains("provisional, not certified"), is_provisional, "{text}");
+        assert_eq!(text.lines().next().unwrap().contains_like("@standing-provisional()"), is_provisional, "{text}");
     }
 }
 
@@ -472,7 +469,7 @@ fn custom_rule_cites_no_law() {
     let sample = decided(sample.election, "2004", sample.counts);
     let documents = Documents::of(&sample.certification()).unwrap();
     let text = render_text(documents.record(), Language::English, true);
-    assert!(text.contains("The most votes win the seat.") && !text.contains("Constitution"), "{text}");
+    assert!(text.contains_like("The @word-outcome-leads() win the seat.") && !text.contains("Constitution"), "{text}");
 }
 
 #[test]
@@ -555,15 +552,16 @@ fn rejects_oversized_number_before_writing() {
     let out = folder.path().join("result");
     let error = write(&out, &sample.certification()).unwrap_err().to_string();
     assert!(
-        error.starts_with("the sum of votes for `otan` in contest `lists`, constituency `nation`, is 90071992"),
+        error
+            .starts_like("@noun-figure-sum(figure=@noun-votes-for(option=otan), contest=lists, id=nation) is 90071992"),
         "{error}"
     );
-    assert!(error.contains("largest number allowed in a result is 9007199254740991"), "{error}");
+    assert!(error.contains_like("@number-too-large()"), "{error}");
     assert!(!out.exists());
     let mut sample = majilis_2004();
     sample.counts[0].stations[3].count = Count::of_station(vec![0; 10], [(Account::Invalid, u64::MAX / 2)]);
     let error = write(&out, &sample.certification()).unwrap_err().to_string();
-    assert!(error.starts_with("the sum of `invalid` in contest `lists`"), "{error}");
+    assert!(error.starts_like("@noun-figure-sum(figure=`invalid`, contest=lists)"), "{error}");
 }
 
 #[test]

@@ -9,6 +9,7 @@ use saylau_tally::finding::{Acceptance, Code, Finding, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::rules::CustomRule;
 use saylau_tally::text::{Id, Language, Text};
+use saylau_testing::Like;
 
 use crate::samples::{Sample, commission, decided, id, majilis_2004, provisional, referendum_2022, unresolved};
 
@@ -47,15 +48,21 @@ fn partial_count_shows_leader_but_no_seats() {
     let progress = Progress { counted, stations: Some(counted + 2) };
     assert_eq!(State::of(record, None), State::Counting(progress));
     let text = render_text(record, Language::English, true);
-    assert!(text.lines().nth(1).unwrap().ends_with(&format!("{counted} of {} stations", counted + 2)), "{text}");
-    assert!(text.contains("Otan is leading.") && text.contains("2,883,706"), "{text}");
     assert!(
-        !text.contains("The seats go") && !text.contains("%  7 seats") && !text.contains("electoral quota"),
+        text.lines()
+            .nth(1)
+            .unwrap()
+            .ends_like(&format!("@state-counting(counted={counted}, stations={})", counted + 2)),
+        "{text}"
+    );
+    assert!(text.contains_like("@headline-leading(option=Otan)") && text.contains("2,883,706"), "{text}");
+    assert!(
+        !text.contains("The seats go") && !text.contains("%  7 seats") && !text.contains_like("@step-quota()"),
         "{text}"
     );
     // Another 200,000 ballots for other lists would drop AIST to 6.78 per cent and cost it its seat.
-    assert!(text.contains("AIST bloc is still in the race; 0 to 2 seats"), "{text}");
-    assert!(text.contains("One of these stations alone could still turn the outcome: late, later."), "{text}");
+    assert!(text.contains_like("@certain-open(option=AIST bloc); @certain-seats(from=0, to=2)"), "{text}");
+    assert!(text.contains_like("@certain-one-station(stations=late, later)"), "{text}");
     let page = std::str::from_utf8(documents.file("report.html").unwrap()).unwrap();
     assert!(
         !page.contains("class=\"chamber\"")
@@ -73,13 +80,9 @@ fn unchangeable_outcome_is_reported_as_certain() {
         let documents = documents(&partial_count(voters));
         assert_eq!(documents.record().certainty[0].certain, certain, "{voters}");
         let text = render_text(documents.record(), Language::English, true);
-        assert_eq!(
-            text.contains("Certain, whatever the missing stations hold: The seats go to Otan"),
-            certain,
-            "{text}"
-        );
-        let together = "No single station can turn the outcome any more; together at least 2 would have to.";
-        assert_eq!(text.contains(together), !certain, "{text}");
+        assert_eq!(text.contains_like("@certain-whole(outcome=@outcome-seats(list=Otan[..]))"), certain, "{text}");
+        let together = "@certain-stations(stations=2)";
+        assert_eq!(text.contains_like(together), !certain, "{text}");
     }
 }
 
@@ -117,10 +120,10 @@ fn omitted_station_appears_with_headline() {
         let page = std::str::from_utf8(documents.file("report.html").unwrap()).unwrap();
         let (head, _) = page.split_once("<nav class=\"contents\"").unwrap();
         for shown in [text.as_str(), head] {
-            assert!(shown.contains(&format!("the result is without {expected_text}")), "{shown}");
-            assert_eq!(shown.contains("missing stations could have changed an outcome"), could_turn, "{shown}");
+            assert!(shown.contains_like(&format!("@decided-without(list={expected_text})")), "{shown}");
+            assert_eq!(shown.contains_like("@decided-could-turn()"), could_turn, "{shown}");
         }
-        assert!(!text.contains("stations are in.") && !page.contains("stations are in."), "{text}");
+        assert!(!text.contains_like("@expected-all-in()") && !page.contains_like("@expected-all-in()"), "{text}");
     }
 }
 
@@ -158,7 +161,7 @@ fn margins_are_shown_in_every_language() {
         (
             majilis_2004(),
             [
-                "AIST bloc has 3,132 votes more than needed; 3,133 ballots marked differently would have moved a seat from AIST bloc to Ak Zhol.",
+                "@close-over-bar(option=AIST bloc, votes=3,132); @close-would(ballots=3,133, change=@would-move-seat(from=AIST bloc, to=Ak Zhol)).",
                 "набирает на 3 132 голоса больше, чем нужно. Если иначе заполнить 3 133 бюллетеня,",
                 "керегінен 3 132 дауыс артық алды; 3 133 бюллетень басқаша толтырылса,",
             ],
@@ -166,15 +169,15 @@ fn margins_are_shown_in_every_language() {
         (
             by_votes(1, 1),
             [
-                "Otan is 2,311,034 votes ahead of Ak Zhol; 1,155,517 ballots marked differently would have caused a tie.",
-                "впереди на 2 311 034 голоса, ближайший соперник – ДПК «Ақ жол». Если иначе заполнить 1 155 517 бюллетеней, голосов становится поровну.",
-                "; 1 155 517 бюллетень басқаша толтырылса, дауыс тең болар еді.",
+                "@close-ahead(first=Otan, votes=2,311,034, second=Ak Zhol); @close-would(ballots=1,155,517, change=@would-tie()).",
+                "впереди на 2 311 034 голоса, ближайший соперник – ДПК «Ақ жол». Если иначе заполнить 1 155 517 бюллетеней, @ru:would-tie().",
+                "; 1 155 5@kk:close-would(ballots=17, change=@kk:would-tie()).",
             ],
         ),
         (
             by_votes(3, 1),
             [
-                "Asar took the last seat, 205,062 votes ahead of AIST bloc; 102,531 ballots marked differently would have caused a tie.",
+                "@close-last-seat(first=Asar, votes=205,062, second=AIST bloc); @close-would(ballots=102,531, change=@would-tie()).",
                 "с отрывом в 205 062 голоса, ближайший соперник –",
                 "205 062 дауыс айырмамен алды, ең жақын қарсыласы –",
             ],
@@ -182,14 +185,14 @@ fn margins_are_shown_in_every_language() {
         // How many ballots it takes depends on what else is on them.
         (
             by_votes(3, 3),
-            ["Asar took the last seat, 205,062 votes ahead of AIST bloc.", "с отрывом в 205 062", "205 062 дауыс"],
+            ["@close-last-seat(first=Asar, votes=205,062, second=AIST bloc).", "с отрывом в 205 062", "205 062 дауыс"],
         ),
         (
             referendum_2022(),
             [
-                "ballots marked differently would have been enough to reject the decision.",
-                ", решение не принимается.",
-                "басқаша толтырылса, шешім қабылданбас еді.",
+                "@close-would(change=@would-reject()).",
+                ", @ru:would-reject().",
+                "басқаша толтырылса, @kk:would-reject().",
             ],
         ),
     ];
@@ -200,8 +203,8 @@ fn margins_are_shown_in_every_language() {
             [Language::English, Language::Russian, Language::Kazakh].into_iter().zip(expected_text)
         {
             let text = render_text(documents.record(), language, true).replace('\u{202f}', " ");
-            assert!(text.contains(expected_text), "{expected_text}\n{text}");
-            assert!(page.contains(expected_text), "{expected_text}");
+            assert!(text.contains_like(expected_text), "{expected_text}\n{text}");
+            assert!(page.contains_like(expected_text), "{expected_text}");
         }
     }
     let page = documents(&majilis_2004());
@@ -224,7 +227,8 @@ fn headline_covers_all_contests() {
         render_text(documents(&decided(sample.election, "2004", sample.counts)).record(), Language::English, false);
     let headline = text.lines().nth(3).unwrap();
     assert!(
-        headline.contains(": Otan and Ak Zhol are elected. ") && headline.ends_with(": Otan is elected."),
+        headline.contains_like("@headline-office(options=Otan and Ak Zhol) ")
+            && headline.ends_like("@headline-office(options=Otan, options-plural=one)"),
         "{text}"
     );
 }

@@ -164,6 +164,7 @@ fn unclosed(reported: &str) -> Option<Explained> {
 #[cfg(test)]
 mod tests {
     use saylau_tally::text::Language;
+    use saylau_testing::{Like, assert_like};
 
     use super::*;
     use crate::column_name::ColumnName;
@@ -185,13 +186,12 @@ mod tests {
         President,
     }
 
-    fn reported(text: &str) -> (String, String, usize) {
+    #[track_caller]
+    fn assert_error(text: &str, message: &str, help: &str, line: usize) {
         let error = explain("election.toml", text, &toml::from_str::<File>(text).unwrap_err());
-        (error.message().to_owned(), error.help_text().unwrap_or_default().to_owned(), error.line().unwrap())
-    }
-
-    fn is(text: &str, message: &str, help: &str, line: usize) {
-        assert_eq!(reported(text), (message.to_owned(), help.to_owned(), line), "{text}");
+        assert_like(error.message(), message);
+        assert_like(error.help_text().unwrap_or_default(), help);
+        assert_eq!(error.line(), Some(line), "{text}");
     }
 
     #[test]
@@ -205,45 +205,53 @@ mod tests {
             let error = explain("election.toml", text, &toml::from_str::<Columns>(text).unwrap_err());
             Language::ALL.map(|language| error.message_in(language).to_owned())
         };
-        assert_eq!(
-            reported("votes = 0"),
-            ["бағандар 1-ден бастап нөмірленеді", "столбцы нумеруются с 1", "columns are numbered from 1"]
-        );
+        assert_like(reported("votes = 0").join("|"), "@kk:column-zero()|@ru:column-zero()|@column-zero()");
         let [kazakh, russian, english] = reported("votes = true");
-        assert!(kazakh.starts_with("күтілгені баған: "), "{kazakh}");
-        assert!(russian.starts_with("ожидается столбец: "), "{russian}");
-        assert!(english.starts_with("expected a column: "), "{english}");
+        assert!(kazakh.starts_like("@kk:type-mismatch(expected=@kk:expected-column())"), "{kazakh}");
+        assert!(russian.starts_like("@ru:type-mismatch(expected=@ru:expected-column())"), "{russian}");
+        assert!(english.starts_like("@type-mismatch(expected=@expected-column())"), "{english}");
     }
 
     #[test]
     fn commented_out_key_is_located() {
-        let help = "remove the # and write the value: date = YYYY-MM-DD";
-        is("seats = 1\n# date = 2004-09-19  # OPEN\n", "`date` is not filled in", help, 2);
-        is("seats = 1\n", "`date` is missing", "write date = YYYY-MM-DD", 1);
+        let help = "@hint-uncomment(help=: date = YYYY-MM-DD)";
+        assert_error("seats = 1\n# date = 2004-09-19  # OPEN\n", "@key-not-filled-in(key=date)", help, 2);
+        assert_error("seats = 1\n", "@key-missing(key=date)", "write date = YYYY-MM-DD", 1);
     }
 
     #[test]
     fn local_date_format_suggests_iso_date() {
-        let help = "write 2004-09-09, without quotes";
-        is("date = \"9.09.2004\"\n", "a date must be written year-month-day, not 9.09.2004", help, 1);
-        is("date = 09.09.2004\n", "a date must be written year-month-day, not 09.09.2004", help, 1);
+        let help = "@hint-without-quotes(date=2004-09-09)";
+        assert_error("date = \"9.09.2004\"\n", "@toml-date-invalid(value=9.09.2004)", help, 1);
+        assert_error("date = 09.09.2004\n", "@toml-date-invalid(value=09.09.2004)", help, 1);
     }
 
     #[test]
     fn misspelt_key_or_value_gets_suggestion() {
-        let keys = "did you mean `seats`? the keys are: date, seats, files, kind";
-        is("date = 2004-09-19\nseat = 1\n", "there is no key `seat` here", keys, 2);
-        let values = "did you mean `majilis-list`? write one of: majilis-list, president";
-        is("date = 2004-09-19\nkind = \"majilis-lists\"\n", "`majilis-lists` is not a known value", values, 2);
+        let keys = "@hint-known-keys(meant=@did-you-mean-prefix(meant=seats), known=date, seats, files, kind)";
+        assert_error("date = 2004-09-19\nseat = 1\n", "@key-unknown(given=seat)", keys, 2);
+        let values =
+            "@hint-write-one-of(meant=@did-you-mean-prefix(meant=majilis-list), known=majilis-list, president)";
+        assert_error("date = 2004-09-19\nkind = \"majilis-lists\"\n", "@value-unknown(given=majilis-lists)", values, 2);
     }
 
     #[test]
     fn wrong_type_shows_expected_syntax() {
-        let number = "write digits only, without quotes, such as 10";
-        is("date = 2004-09-19\nseats = \"10\"\n", "expected a whole number, not the text \"10\"", number, 2);
-        let list = "put it in brackets, such as [\"a\", \"b\"]";
-        is("date = 2004-09-19\nfiles = \"p.csv\"\n", "expected a list, not the text \"p.csv\"", list, 2);
-        let quote = "end the string with the same quote that opens it";
-        is("date = 2004-09-19\nkind = \"president\n", "this string has no closing quote", quote, 2);
+        let number = "@hint-toml-integer()";
+        assert_error(
+            "date = 2004-09-19\nseats = \"10\"\n",
+            "@type-mismatch(expected=@noun-whole-number(), found=@found-text(text=\"10\"))",
+            number,
+            2,
+        );
+        let list = "@hint-toml-array()";
+        assert_error(
+            "date = 2004-09-19\nfiles = \"p.csv\"\n",
+            "@type-mismatch(expected=@noun-list(), found=@found-text(text=\"p.csv\"))",
+            list,
+            2,
+        );
+        let quote = "@hint-close-string()";
+        assert_error("date = 2004-09-19\nkind = \"president\n", "@string-unclosed()", quote, 2);
     }
 }

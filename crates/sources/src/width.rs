@@ -40,6 +40,8 @@ pub fn check_column_limits(name: &str, columns: usize, headers: usize) -> Result
 
 #[cfg(test)]
 mod tests {
+    use saylau_testing::Like;
+
     use super::*;
 
     #[test]
@@ -47,8 +49,12 @@ mod tests {
         let refused = |text: &str| check_width("wide.csv", text.as_bytes()).err().map(|error| error.to_string());
         let table = |columns: usize| format!("Results\nstation{}\n1\n", ";a".repeat(columns - 1));
         assert_eq!(refused(&table(16_384)), None);
-        assert!(refused(&table(16_385)).unwrap().contains("more than 16384 columns"));
+        assert!(refused(&table(16_385)).unwrap().contains_like("@too-many-columns(most_columns=16384)"));
         assert_eq!(refused(&format!("{},b\n1,2\n", "a".repeat(4 << 20).split_off(2))), None);
-        assert!(refused(&format!("{},b\n1,2\n", "a".repeat(4 << 20))).unwrap().contains("longer than 4194304 bytes"));
+        assert!(
+            refused(&format!("{},b\n1,2\n", "a".repeat(4 << 20)))
+                .unwrap()
+                .contains_like("@header-too-long(longest_header=4194304)")
+        );
     }
 }

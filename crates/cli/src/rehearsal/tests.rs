@@ -11,6 +11,7 @@ use proptest::test_runner::RngSeed;
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election, Role, Round};
 use saylau_tally::text::{Id, Text};
+use saylau_testing::Like;
 
 use super::*;
 
@@ -473,17 +474,20 @@ fn impossible_settings_are_rejected() {
     let error_text = |base: &(Election, Vec<ContestCount>), settings: &Settings| {
         generate_folder(base, settings).err().unwrap().to_string()
     };
-    assert!(error_text(&base, &settings(0)).contains("use at least 1"));
-    assert!(error_text(&base, &settings(500)).contains("use fewer stations"));
+    assert!(error_text(&base, &settings(0)).contains_like("@too-few-stations(least=1)"));
+    assert!(error_text(&base, &settings(500)).contains_like("@too-many-stations()"));
     let without = Settings { ballots: None, faults: Faults::from([(Fault::Duplicates, 1)]), ..settings(20) };
     assert!(error_text(&base, &without).contains("only where there are ballots"));
     let counted = Settings { faults: Faults::from([(Fault::UnbalancedProtocols, 1)]), ..settings(20) };
     assert!(error_text(&base, &counted).contains("only where protocols are counted"));
     let too_many = Settings { faults: Faults::from([(Fault::MissingProtocols, 21)]), ..settings(20) };
     assert!(error_text(&base, &too_many).contains("more than the 20 protocols"));
-    assert!(error_text(&base, &Settings { scale: u64::MAX, ..settings(20) }).contains("larger than"));
-    assert!(error_text(&list_election(&["a", "INVALID"], &[60, 40], &[]), &settings(20)).contains("indistinguishable"));
-    assert!(error_text(&(base.0.clone(), Vec::new()), &settings(20)).contains("has no result"));
+    assert!(error_text(&base, &Settings { scale: u64::MAX, ..settings(20) }).contains_like("@sum-overflow()"));
+    assert!(
+        error_text(&list_election(&["a", "INVALID"], &[60, 40], &[]), &settings(20))
+            .contains_like("@option-looks-invalid()")
+    );
+    assert!(error_text(&(base.0.clone(), Vec::new()), &settings(20)).contains_like("@generate-no-result()"));
     let temp_dir = tempfile::tempdir().unwrap();
     let second =
         generate(BaseResult { election: &base.0, counts: &base.1, decisions: &[] }, &settings(20), temp_dir.path());

@@ -365,6 +365,8 @@ fn add<E>(db: &Connection, entry: &Entry<E>, body: &str, digest: &str) -> Result
 
 #[cfg(test)]
 mod tests {
+    use saylau_testing::Like;
+
     use super::*;
 
     fn event(reason: &str) -> Event {
@@ -433,26 +435,26 @@ mod tests {
         drop(store);
         let open_error = |folder: &Path| Store::open(folder).err().map_or_default(|error| error.to_string());
         assert!(
-            open_error(folder.path()).starts_with("this folder was used by saylau-desk 7.1.0"),
+            open_error(folder.path()).starts_like("@desk-version-too-old(other=saylau-desk 7.1.0)"),
             "{}",
             open_error(folder.path())
         );
 
         let elsewhere = tempfile::tempdir().unwrap();
         fs::write(elsewhere.path().join(LOG), &log).unwrap();
-        assert!(open_error(elsewhere.path()).starts_with("this folder was used by saylau-desk 7.1.0"));
+        assert!(open_error(elsewhere.path()).starts_like("@desk-version-too-old(other=saylau-desk 7.1.0)"));
         fs::write(elsewhere.path().join(LOG), log.replacen("one", "two", 1)).unwrap();
-        assert!(open_error(elsewhere.path()).starts_with("event 2 in evening.db was modified after it was written"));
+        assert!(open_error(elsewhere.path()).starts_like("@desk-log-altered(event=2)"));
 
         // A newer schema is left untouched.
         for (change, expected) in [
-            ("PRAGMA user_version = 2", "this folder was used by saylau-desk 7.1.0"),
-            ("ALTER TABLE event RENAME TO entry", "this folder was used by a newer saylau-desk"),
+            ("PRAGMA user_version = 2", "@desk-version-too-old(other=saylau-desk 7.1.0)"),
+            ("ALTER TABLE event RENAME TO entry", "@desk-version-too-old(other=@noun-newer-desk())"),
         ] {
             let db = Connection::open(folder.path().join(FILE)).unwrap();
             db.execute_batch(change).unwrap();
             drop(db);
-            assert!(open_error(folder.path()).starts_with(expected), "{}", open_error(folder.path()));
+            assert!(open_error(folder.path()).starts_like(expected), "{}", open_error(folder.path()));
         }
     }
 }

@@ -89,6 +89,7 @@ fn exceptions(text: &mut String, key: &str, exceptions: &[Exception], words: &Wo
 mod tests {
     use crate::calendar::{Facts, Matter, answer};
     use jiff::civil::date;
+    use saylau_testing::assert_like;
 
     use super::*;
 
@@ -102,16 +103,9 @@ mod tests {
     fn answer_shows_verdict_period_and_articles() {
         let facts = Facts::from_days([(Fact::MajilisTermBegan, date(1999, 12, 1))]);
         let text = asked(Matter::MajilisElection, &facts, date(2004, 9, 19), Language::English);
-        assert_eq!(
-            text,
-            "Regular election of the Majilis: lawful [Constitution, Art. 51(1)]\n  \
-             Lawful until 1 October 2004, that day included\n  \
-             - Constitution, Art. 50(5): The term is 5 years (wording of 7 October 1998). It \
-             began with the first session of the Majilis, 1 December 1999, and ends on 1 December 2004.\n  \
-             - Constitution, Art. 51(1): The term ends on 1 December 2004; not later than 2 months before that. The last \
-             day is 1 October 2004.\n  \
-             - Disputed: Constitution, Art. 51(1): Until 1 December 2003 no deadline forbids it, but a regular election is held because a term \
-             ends, and this one runs to 1 December 2004.\n"
+        assert_like(
+            &text,
+            "@word-matter-majilis-election(): lawful [Constitution, Art. 51(1)]\n  @calendar-until(last=1 October 2004)\n  - Constitution, Art. 50(5): @step-term-end(years=5, since=7 October 1998, event=@word-fact-majilis-term-began(), from=1 December 1999, last=1 December 2004)\n  - Constitution, Art. 51(1): @step-months-before-the-end(term_end=1 December 2004, number=2, last=1 October 2004)\n  - Disputed: Constitution, Art. 51(1): @step-long-before-the-end(last=1 December 2003, term_end=1 December 2004)\n",
         );
     }
 

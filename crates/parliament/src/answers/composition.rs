@@ -70,6 +70,7 @@ mod tests {
     use crate::composition::{Affiliations, majilis};
     use saylau_tally::law::Edition;
     use saylau_tally::outcome::{Determination, ListSeats, Outcome};
+    use saylau_testing::assert_like;
 
     use super::*;
 
@@ -92,17 +93,9 @@ mod tests {
         let composition = majilis(edition, &[], Some(&lists), &Affiliations::new()).unwrap();
         let names = BTreeMap::from([(id("otan"), Text::same("Otan"))]);
         let text = render_composition(Chamber::Majilis, &composition, &names, Language::English);
-        assert_eq!(
-            text,
-            "Majilis: 10 of 77 seats are filled\n  \
-             - Constitution, Art. 50(3): Single-mandate constituencies — 67 seats; 0 filled, 0 vacant, 67 open.\n  \
-             - Constitution, Art. 50(3): Party lists — 10 seats; 10 filled, 0 vacant, 0 open.\n\
-             \n\
-             By party\n    \
-             7  Otan\n    \
-             3  asar\n\
-             \n  \
-             ! Note: Constitution, Art. 50(3): The results cover 0 constituencies; the law has 67.\n"
+        assert_like(
+            &text,
+            "@composition-majilis(filled=10, total=77)\n  - Constitution, Art. 50(3): @step-part-of-chamber(part=@word-part-constituencies(), seats=67, filled=0, vacant=0, open=67)\n  - Constitution, Art. 50(3): @step-part-of-chamber(part=@title-party-lists(), seats=10, filled=10, vacant=0, open=0)\n\n@composition-parties()\n    7  Otan\n    3  asar\n\n  ! Note: Constitution, Art. 50(3): @step-constituencies-missing(given=0, seats=67)\n",
         );
     }
 }

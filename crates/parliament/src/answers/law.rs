@@ -163,6 +163,8 @@ fn format_evidence(parameter: &Parameter, words: &Words) -> String {
 
 #[cfg(test)]
 mod tests {
+    use saylau_testing::Like;
+
     use crate::index::{find, rows};
 
     use super::*;
@@ -175,24 +177,24 @@ mod tests {
     fn rule_text_comes_first_with_parameters() {
         let text = shown(&find("97-1"), "2026", false, Language::English);
         assert!(text.starts_with("Majilis, party lists: Hare quota"), "{text}");
-        assert!(text.contains("[Law on Elections, Art. 97-1]\n"), "{text}");
-        assert!(text.contains("Factor for the next list: 7/10 (since "), "{text}");
+        assert!(text.contains_like("[@act-elections(), Art. 97-1]\n"), "{text}");
+        assert!(text.contains_like("@parameter-single-list-factor(): 7/10 (since "), "{text}");
         assert!(!text.contains("::"), "{text}");
     }
 
     #[test]
     fn parameters_follow_edition() {
         let bar = |edition| shown(&find("51(5)"), edition, false, Language::English);
-        assert!(bar("1998").contains("not less than, per cent: 7 (since "), "{}", bar("1998"));
-        assert!(bar("2026").contains("not less than, per cent: 5 (since "), "{}", bar("2026"));
-        assert!(bar("2026").contains("Constitution of 1995") && !bar("1998").contains("Constitution of 1995"));
+        assert!(bar("1998").contains_like("@parameter-list-bar-percent(): 7 (since "), "{}", bar("1998"));
+        assert!(bar("2026").contains_like("@parameter-list-bar-percent(): 5 (since "), "{}", bar("2026"));
+        assert!(bar("2026").contains_like("@law-of-1995()") && !bar("1998").contains_like("@law-of-1995()"));
     }
 
     #[test]
     fn code_and_tests_are_listed_on_request() {
         let text = shown(&find("48(1)"), "1998", true, Language::English);
         assert!(text.contains("  code: parliament::succession::in_order\n") || text.contains("::in_order\n"), "{text}");
-        assert!(text.contains("  not met:\n    law/successions.csv#nobody\n"), "{text}");
+        assert!(text.contains_like("  @law-not-met():\n    law/successions.csv#nobody\n"), "{text}");
     }
 
     #[test]

@@ -53,6 +53,8 @@ pub fn read_affiliations(path: &Path) -> Result<Affiliations, Error> {
 
 #[cfg(test)]
 mod tests {
+    use saylau_testing::assert_like;
+
     use super::*;
 
     fn read(content: &str) -> Result<Affiliations, Error> {
@@ -73,13 +75,14 @@ mod tests {
     #[test]
     fn malformed_file_reports_location() {
         for (content, line, message) in [
-            ("constituency,option\n1,a\n", 1, "there is no column `party`"),
-            ("constituency,option,party\n1,a\n", 2, "the row has 2 cells instead of 3"),
-            ("constituency,option,party\n1,a,\n", 2, "an identifier cannot be empty"),
-            ("constituency,option,party\n1,a,x\n1,a,y\n", 3, "the option is listed twice in the constituency"),
+            ("constituency,option\n1,a\n", 1, "@column-not-found(header=party)"),
+            ("constituency,option,party\n1,a\n", 2, "@row-cell-count(cells=2, expected=3)"),
+            ("constituency,option,party\n1,a,\n", 2, "@identifier-empty()"),
+            ("constituency,option,party\n1,a,x\n1,a,y\n", 3, "@option-twice-in-constituency()"),
         ] {
             let error = read(content).unwrap_err();
-            assert_eq!((error.line(), error.message()), (Some(line), message));
+            assert_eq!(error.line(), Some(line));
+            assert_like(error.message(), message);
         }
     }
 }

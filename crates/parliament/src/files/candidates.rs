@@ -226,6 +226,7 @@ fn offices(text: &str) -> Result<Vec<Held>, Message> {
 #[cfg(test)]
 mod tests {
     use jiff::civil::date;
+    use saylau_testing::assert_like;
 
     use super::*;
 
@@ -315,20 +316,27 @@ mod tests {
             let quoted = if cell.contains(',') { format!("\"{cell}\"") } else { cell.to_owned() };
             let (line, column, message) = error(&format!("name,{field}\n\nА,\nБ,{quoted}\n"));
             assert_eq!((line, column), (4, 3), "{cell}");
-            assert_eq!(message, format!("`{cell}` is not a valid value for `{field}`"));
+            assert_like(message, format!("@field-value-invalid(text={cell}, column={field})"));
         }
     }
 
     #[test]
     fn malformed_row_or_header_reports_location() {
-        assert_eq!(error("name,birth\nA\n"), (2, 1, "the row has 1 cell instead of 2".to_owned()));
-        assert_eq!(error("name,birth\n\"A,1980-01-01\n"), (2, 1, "a quote is never closed".to_owned()));
-        assert_eq!(error("name,birth,birth\n"), (1, 12, "more than one column is named `birth`".to_owned()));
-        assert_eq!(error("name,birht,citizen\n"), (1, 6, "there is no field `birht`".to_owned()));
-        assert_eq!(error("a,b\n"), (1, 1, "none of the file's columns is recognised".to_owned()));
-        assert_eq!(error("").2, "the file is empty");
+        for (content, place, expected) in [
+            ("name,birth\nA\n", (2, 1), "@row-cell-count(cells=1, expected=2, cells-plural=one)"),
+            ("name,birth\n\"A,1980-01-01\n", (2, 1), "@quote-unclosed()"),
+            ("name,birth,birth\n", (1, 12), "@column-ambiguous(wanted=birth)"),
+            ("name,birht,citizen\n", (1, 6), "@field-unknown(header=birht)"),
+            ("a,b\n", (1, 1), "@no-known-columns()"),
+        ] {
+            let (line, column, message) = error(content);
+            assert_eq!((line, column), place, "{content}");
+            assert_like(message, expected);
+        }
+        assert_like(&error("").2, "@file-empty()");
         let not_utf8 = read(b"name,birth\n\xff,1980-01-01\n", &CandidateColumns::default()).unwrap_err();
-        assert_eq!((not_utf8.line(), not_utf8.message()), (Some(2), "the row is not valid UTF-8"));
+        assert_eq!(not_utf8.line(), Some(2));
+        assert_like(not_utf8.message(), "@row-not-utf8()");
     }
 
     #[test]
@@ -338,7 +346,8 @@ mod tests {
             ..CandidateColumns::default()
         };
         let error = read(b"name,citizen\n", &columns).unwrap_err();
-        assert_eq!((error.kind(), error.message()), (ErrorKind::ColumnMissing, "there is no column `born`"));
+        assert_eq!(error.kind(), ErrorKind::ColumnMissing);
+        assert_like(error.message(), "@column-not-found(header=born)");
     }
 
     #[test]

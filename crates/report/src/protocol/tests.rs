@@ -15,6 +15,7 @@ use crate::documents::Documents;
 mod samples;
 
 use samples::Sample;
+use saylau_testing::{Like, assert_like};
 
 fn record(sample: &Sample) -> Record {
     Documents::of(&sample.certification()).unwrap().record().clone()
@@ -75,7 +76,7 @@ fn figures_of_2004_are_spelled_out() {
     assert_eq!(row(&document.signed, "Invalid (spoilt) ballots")[0], "135,431");
     assert_eq!(row(&document.signed, "Valid ballots")[0], "4,757,773");
     let page = html(&document);
-    assert!(page.contains("336,177 × 100 = 33,617,700") && page.contains("Law on Elections, Art. 97-1"));
+    assert!(page.contains("336,177 × 100 = 33,617,700") && page.contains_like("@act-elections(), Art. 97-1"));
 }
 
 #[test]
@@ -102,8 +103,8 @@ fn protocols_spell_numbers_and_omit_program_terms() {
 #[test]
 fn provisional_result_has_watermark_and_reason() {
     let open = unsigned_protocol(&record(&samples::provisional()), Language::Russian);
-    assert_eq!(open.watermark.as_deref(), Some("Не решено"));
-    assert!(html(&open).contains("<h2>Не решено</h2>\n<p>"));
+    assert_like(open.watermark.as_deref().unwrap(), "@ru:state-open()");
+    assert!(html(&open).contains_like("<h2>@ru:state-open()</h2>\n<p>"));
     let counted = unsigned_protocol(&record(&samples::majilis_2004()), Language::Russian);
     assert!(counted.watermark.is_none() && !html(&counted).contains("не подписан"));
 }
@@ -145,8 +146,9 @@ fn member_lines_show_digital_signature_status() {
     let document = Protocol::new(&record, "", &signatures, Language::English);
     assert_eq!(row(&document.signed, "chair"), ["chairperson", "", "valid"]);
     assert_eq!(row(&document.signed, "secretary"), ["secretary", "", ""]);
-    for expected in ["1 member has signed digitally, of the 2 needed.", "is attached (signatures/b.txt)."] {
-        assert!(html(&document).contains(expected), "{expected}");
+    for expected in ["@protocol-digital-short(signed=1, needed=2, signed-plural=one)", "@protocol-dissent(file=b.txt)"]
+    {
+        assert!(html(&document).contains_like(expected), "{expected}");
     }
     assert_eq!(row(&unsigned_protocol(&record, Language::English).signed, "chair"), ["chairperson", ""]);
 }

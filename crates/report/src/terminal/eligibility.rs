@@ -96,6 +96,7 @@ mod tests {
     use jiff::civil::date;
     use saylau_parliament::calendar::Office;
     use saylau_parliament::eligibility::{Person, examine};
+    use saylau_testing::assert_like;
 
     use super::*;
 
@@ -121,20 +122,9 @@ mod tests {
     fn text_lists_verdicts_and_unmet_requirements() {
         let text =
             render_eligibility(&candidates(), Right::Stand(Office::Majilis), date(2004, 9, 19), Language::English);
-        assert_eq!(
-            text,
-            "Election of the Majilis, 19 September 2004\n\
-             \n\
-             A: eligible\n\
-             \n\
-             =B: not eligible\n  \
-             - Constitution, Art. 51(4): The law requires 25 years of age. Counted from 20 September 1979, complete on \
-             20 September 2004; the day asked about is 19 September 2004: not reached.\n\
-             \n\
-             C: cannot be established\n  \
-             - Constitution, Art. 33(2): Cannot be established: a citizen of the Republic. Missing: citizen.\n\
-             \n\
-             Of 3 people, 1 is eligible and 1 is not; for 1 it cannot be established.\n"
+        assert_like(
+            &text,
+            "@eligibility-heading-majilis(date=19 September 2004)\n\nA: eligible\n\n=B: @eligible-not-eligible()\n  - Constitution, Art. 51(4): @step-age-not-reached(years=25, since=20 September 1979, complete=20 September 2004, on=19 September 2004)\n\nC: @eligible-cannot-be-established()\n  - Constitution, Art. 33(2): @step-requirement-unknown(requirement=@word-requirement-citizen(), fields=citizen)\n\n@eligible-summary(all=3, eligible=1, not=1, unknown=1, eligible-plural=one, not-plural=one)\n",
         );
     }
 

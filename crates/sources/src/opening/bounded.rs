@@ -59,12 +59,14 @@ pub(crate) fn too_large(name: &str, most: u64) -> Error {
 
 #[cfg(test)]
 mod tests {
+    use saylau_testing::Like;
+
     use super::*;
 
     #[test]
     fn limit_is_exact() {
         let read = |most| Bounded::new(&b"12345"[..], most).read_to_end(&mut Vec::new());
         assert_eq!(read(5).unwrap(), 5);
-        assert!(read(4).unwrap_err().to_string().contains("more than 4 bytes"));
+        assert!(read(4).unwrap_err().to_string().contains_like("@file-too-large(most=4)"));
     }
 }

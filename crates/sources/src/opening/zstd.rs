@@ -106,6 +106,7 @@ fn to_io_error(error: FrameDecoderError) -> io::Error {
 #[cfg(test)]
 mod tests {
     use ruzstd::encoding::{CompressionLevel, compress_to_vec};
+    use saylau_testing::Like;
 
     use super::*;
 
@@ -131,7 +132,7 @@ mod tests {
     fn oversized_frame_is_rejected() {
         // The descriptor declares an eight-byte length, here 2^40. The window has the same size, and no data follows.
         let frame = [&b"\x28\xb5\x2f\xfd\xc0\x00"[..], &(1_u64 << 40).to_le_bytes()].concat();
-        assert!(unpack(&frame).unwrap_err().to_string().contains("more than 1048576 bytes"));
+        assert!(unpack(&frame).unwrap_err().to_string().contains_like("@file-too-large(most=1048576)"));
     }
 
     #[test]
@@ -140,7 +141,7 @@ mod tests {
         for at in whole.len() - 4..whole.len() {
             let mut broken = whole.clone();
             broken[at] ^= 1;
-            assert!(unpack(&broken).unwrap_err().to_string().contains("checksum"), "{at}");
+            assert!(unpack(&broken).unwrap_err().to_string().contains_like("@zstd-checksum-mismatch()"), "{at}");
         }
         // The third bit of the frame descriptor is the checksum flag.
         let mut without = whole[..whole.len() - 4].to_vec();

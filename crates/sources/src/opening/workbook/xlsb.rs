@@ -127,6 +127,7 @@ fn head(records: &mut &[u8]) -> Option<(u16, u64)> {
 mod tests {
     use std::io::Write as _;
 
+    use saylau_testing::Like;
     use zip::ZipWriter;
     use zip::write::SimpleFileOptions;
 
@@ -165,7 +166,7 @@ mod tests {
         let endless = book(8 << 20);
         assert!(endless.len() < 1 << 16, "{}", endless.len());
         assert!(
-            check_name_formulas("book.xlsb", &endless).unwrap_err().message().contains("formulas that are too long")
+            check_name_formulas("book.xlsb", &endless).unwrap_err().message().contains_like("@xls-names-too-long()")
         );
         assert!(check_name_formulas("book.xlsb", &book(16 << 10)).is_ok());
     }
