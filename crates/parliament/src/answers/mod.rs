@@ -3,7 +3,7 @@
 mod absences;
 mod calendar;
 #[cfg(test)]
-mod catalogue_tests;
+mod tests;
 pub mod chambers;
 mod composition;
 mod ics;

@@ -34,7 +34,7 @@ mod rounds;
 mod seat_range;
 mod senate;
 #[cfg(test)]
-mod vectors;
+mod tests;
 mod weights;
 
 pub use crate::citation::{Act, Citation};
