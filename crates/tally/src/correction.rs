@@ -94,11 +94,9 @@ impl Correction {
     /// Returns `true` if both corrections belong to the same batch: they have the same author, date and reason, and
     /// apply to the same station and contest.
     pub fn is_of_one_act_with(&self, other: &Self) -> bool {
-        let origin = |correction: &Self| (correction.date, correction.author.clone(), correction.reason.clone());
-        let location = |correction: &Self| {
-            (correction.contest.clone(), correction.constituency.clone(), correction.station.clone())
-        };
-        origin(self) == origin(other) && location(self) == location(other)
+        (self.date, &self.author, &self.reason) == (other.date, &other.author, &other.reason)
+            && (&self.contest, &self.constituency, &self.station)
+                == (&other.contest, &other.constituency, &other.station)
     }
 
     /// Returns the correction that undoes this one.

@@ -239,6 +239,13 @@ pub struct Step {
     pub comparison: Option<Comparison>,
 }
 
+impl Citation {
+    /// Creates a step without values that applies this provision.
+    pub fn step(&self, key: &str) -> Step {
+        Step::new(self.clone(), key)
+    }
+}
+
 impl Step {
     /// Creates a step without values.
     pub fn new(citation: Citation, key: &str) -> Self {

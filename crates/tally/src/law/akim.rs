@@ -5,13 +5,13 @@
 
 use jiff::civil::{Date, date};
 
-use super::base::build_determination;
-use super::constituency_count::{ConstituencyCount, Trace};
+use super::base::determine;
+use super::constituency_count::ConstituencyCount;
 use super::plurality::{elect_by_plurality, tied_leaders};
 use super::replay::Replay;
 use super::rounds::{PreviousRound, SecondRoundRule, second_round};
 use super::{Citation, Edition, Error};
-use crate::outcome::{Determination, Outcome, Step};
+use crate::outcome::{Determination, Outcome};
 
 /// Art. 113-7: if fewer than two candidates remain, the election is postponed by up to 15 days.
 const POSTPONEMENT: Citation = Citation::elections("113-7");
@@ -39,22 +39,21 @@ pub(super) fn decide_first_round(
     edition: &Edition,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
-    let mut trace = Trace::default();
-    let outcome = match tied_leaders(tally, &PLURALITY, &mut trace)? {
-        None => elect_by_plurality(tally, 1, &PLURALITY, &mut trace, replay)?,
+    let mut determination = determine(tally, |trace| match tied_leaders(tally, &PLURALITY, trace)? {
+        None => elect_by_plurality(tally, 1, &PLURALITY, trace, replay),
         Some(leaders) if has_repeat_voting(edition) => {
-            trace.add_step(Step::new(TIE, "runoff-of-tied").with("options", leaders.clone()));
-            Outcome::Runoff { between: leaders }
+            trace.add_step(TIE.step("runoff-of-tied").with("options", leaders.clone()));
+            Ok(Outcome::Runoff { between: leaders })
         }
         Some(_) => {
-            trace.add_step(Step::new(TIE, "repeat-election"));
-            Outcome::RepeatElection
+            trace.add_step(TIE.step("repeat-election"));
+            Ok(Outcome::RepeatElection)
         }
-    };
+    })?;
     if tally.contenders().len() == 1 {
-        trace.add_flag(Step::new(POSTPONEMENT, "akim-election-postponed"));
+        determination.flags.push(POSTPONEMENT.step("akim-election-postponed"));
     }
-    Ok(build_determination(tally, outcome, trace))
+    Ok(determination)
 }
 
 /// Decides the repeat voting after a tie. No available text covers a withdrawal or another tie, so both are questions.

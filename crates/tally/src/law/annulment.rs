@@ -91,7 +91,7 @@ pub(super) fn leave_open(tally: &ConstituencyCount, edition: &Edition) -> Determ
         ContestKind::MajilisList if edition.in_force_from() < REPEAT_VOTING_IN_UNITS => Citation::elections("12"),
         ContestKind::MajilisList | ContestKind::MajilisConstituency => Citation::elections("96"),
     };
-    let trace = Trace { steps: vec![Step::new(citation, "annulled-seat-open")], flags: Vec::new() };
+    let trace = Trace { steps: vec![citation.step("annulled-seat-open")], flags: Vec::new() };
     build_determination(tally, Outcome::RepeatElection, trace)
 }
 
@@ -114,7 +114,7 @@ pub(super) fn record_steps(
             ("repeat-voting-awaited", awaited, None),
         ];
         for (key, stations, date) in candidates.into_iter().filter(|(_, stations, _)| *stations > 0) {
-            let step = Step::new(citation.clone(), key).with("stations", stations);
+            let step = citation.step(key).with("stations", stations);
             steps.push(date.into_iter().fold(step, |step, date| step.with("date", date)));
         }
     }
@@ -142,10 +142,10 @@ fn quarter_flags(tally: &ConstituencyCount, regions: &[Region], edition: &Editio
         ("quarter-of-regions-annulled", annulled.len() as u64, regions.len() as u64),
     ];
     let quarters = shares.into_iter().filter(|(_, annulled, all)| *annulled > 0 && annulled.saturating_mul(4) >= *all);
-    quarters.map(|(key, part, all)| Step::new(citation.clone(), key).with("annulled", part).with("all", all)).collect()
+    quarters.map(|(key, part, all)| citation.step(key).with("annulled", part).with("all", all)).collect()
 }
 
-/// Returns whether the quorum is reached, and records the step.
+/// Checks the quorum and records the step. Stops the decision if the quorum is missed.
 ///
 /// No article says whether the voters and ballots of an annulled station count towards a quorum. If the answer could
 /// change the outcome, a ruling has to give it.
@@ -156,7 +156,7 @@ pub(super) fn decide_quorum(
     citation: &Citation,
     trace: &mut Trace,
     replay: &mut Replay,
-) -> Answer<bool> {
+) -> Answer<()> {
     let excluded: Vec<_> = tally.contest.excluded_stations(&tally.constituency.id).collect();
     let sum = |figure: fn(&AnnulledStation) -> Option<u64>| {
         excluded.iter().try_fold(0_u64, |sum, station| sum.checked_add(figure(station)?))
@@ -176,17 +176,18 @@ pub(super) fn decide_quorum(
     let met = readings.map(|(_, part, whole)| Some(threshold.is_met(part?, whole?)));
     // The second reading is the strictest.
     if met[1] == Some(true) || met == [Some(false); 3] {
-        return Ok(Ok(check_quorum(took_part, entitled, threshold, citation, trace)));
+        return check_quorum(took_part, entitled, threshold, citation, trace);
     }
     for (reading, part, whole) in readings {
-        let step = Step::new(citation.clone(), "quorum-by-reading");
+        let step = citation.step("quorum-by-reading");
         let step = step.with("reading", Value::Word(format!("reading-{reading}")));
         trace.steps.extend(part.zip(whole).map(|(part, whole)| step.with("took_part", part).with("entitled", whole)));
     }
     let chosen = replay.choose_reading(tally, trace, citation, &readings.map(|(reading, ..)| reading))?;
-    Ok(chosen.and_then(|chosen| match readings.into_iter().find(|(reading, ..)| *reading == chosen) {
-        Some((_, Some(part), Some(whole))) => Ok(check_quorum(part, whole, threshold, citation, trace)),
-        Some((_, None, _)) => Err(missing_figure_outcome(Account::InBoxes.name(), citation, trace)),
-        _ => Err(missing_figure_outcome(Account::OnList.name(), citation, trace)),
-    }))
+    let missing = match readings.into_iter().find(|(reading, ..)| *reading == chosen) {
+        Some((_, Some(part), Some(whole))) => return check_quorum(part, whole, threshold, citation, trace),
+        Some((_, None, _)) => Account::InBoxes,
+        _ => Account::OnList,
+    };
+    Err(missing_figure_outcome(missing.name(), citation, trace).into())
 }

@@ -5,7 +5,7 @@
 
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::electorate::missing_figure_outcome;
-use super::replay::Replay;
+use super::replay::{Answer, Replay, Stop};
 use super::{Citation, Edition, Error};
 use crate::count::Account;
 use crate::outcome::{Determination, Outcome, Step, Value};
@@ -16,10 +16,10 @@ use crate::text::Id;
 ///
 /// This is `turnout_citation` if the base includes all ballots, or Art. 43(5) if it excludes invalid ballots, as it
 /// does in editions since 2004.
-pub(super) fn base_citation(edition: &Edition, turnout_citation: Citation) -> Citation {
+pub(super) fn base_citation<'a>(edition: &'a Edition, turnout_citation: &'a Citation) -> &'a Citation {
     match edition.base().value {
         Base::Ballots => turnout_citation,
-        Base::Valid => edition.base().at.clone(),
+        Base::Valid => &edition.base().at,
     }
 }
 
@@ -45,7 +45,7 @@ pub(super) fn resolve_base(
     if base == Base::Valid {
         let less_invalid = boxes.as_ref().and_then(BoxAccounts::valid_ballots);
         let alternatives = [tally.count.account(Account::Valid), less_invalid];
-        let step = Step::new(citation.clone(), "base-valid").with("base", votes);
+        let step = citation.step("base-valid").with("base", votes);
         return Ok(Ok(ResolvedBase { base: votes, step, alternatives: alternatives.into_iter().flatten().collect() }));
     }
     Ok(boxes.and_then(|boxes| boxes.resolve(votes, citation)).ok_or(Account::InBoxes))
@@ -64,7 +64,7 @@ fn resolve_multi_vote_base(
     };
     let reported = if tally.count.stations == 0 { Some(0) } else { tally.count.account(account) };
     let base = reported.ok_or(account)?;
-    Ok(ResolvedBase { base, step: Step::new(citation.clone(), key).with("base", base), alternatives: Vec::new() })
+    Ok(ResolvedBase { base, step: citation.step(key).with("base", base), alternatives: Vec::new() })
 }
 
 /// Returns the number of ballots in the boxes, whether stated or derived from other accounts.
@@ -91,10 +91,7 @@ impl BoxAccounts {
         if stated.is_none() && invalid.is_none() {
             return Ok(None);
         }
-        // Only a referendum has valid ballots that are not counted. If no station reports them, there are none. If only
-        // some stations do, the total is unknown.
-        let has_line = tally.count.accounts.contains_key(&Account::NotCounted);
-        let not_counted = if has_line { tally.count.account(Account::NotCounted) } else { Some(0) };
+        let not_counted = tally.not_counted();
         let sum = |(invalid, not_counted)| votes.checked_add(invalid)?.checked_add(not_counted);
         let summed =
             invalid.zip(not_counted).map(|both| sum(both).ok_or_else(|| tally.overflow_error())).transpose()?;
@@ -108,11 +105,12 @@ impl BoxAccounts {
 
     fn resolve(&self, votes: u64, citation: &Citation) -> Option<ResolvedBase> {
         if let Some(base) = self.stated {
-            let step = Step::new(citation.clone(), "base-ballots").with("base", base);
+            let step = citation.step("base-ballots").with("base", base);
             return Some(ResolvedBase { base, step, alternatives: self.summed.into_iter().collect() });
         }
         let base = self.summed?;
-        let step = Step::new(citation.clone(), "base-ballots-summed")
+        let step = citation
+            .step("base-ballots-summed")
             .with("base", base)
             .with("votes", votes)
             .with("invalid", self.invalid?)
@@ -127,20 +125,18 @@ pub(super) fn decide_with_base<'a>(
     base: Base,
     citation: &Citation,
     replay: &mut Replay<'a>,
-    decide: impl Fn(u64, &mut Trace, &mut Replay<'a>) -> Result<Outcome, Error>,
+    decide: impl Fn(u64, &mut Trace, &mut Replay<'a>) -> Answer<Outcome>,
 ) -> Result<Determination, Error> {
     let mut trace = Trace::default();
     let resolved = match resolve_base(tally, base, citation)? {
         Ok(resolved) => resolved,
-        Err(account) => {
-            let outcome = missing_figure_outcome(account.name(), citation, &mut trace);
-            return Ok(build_determination(tally, outcome, trace));
-        }
+        Err(account) => return Ok(missing_figure_determination(tally, account.name(), citation)),
     };
     trace.add_step(resolved.step);
-    let outcome = decide(resolved.base, &mut trace, replay)?;
+    let outcome = decide(resolved.base, &mut trace, replay).or_else(Stop::into_outcome)?;
     // Compare the bases without recorded decisions, because a decision answers only the question raised under one base.
-    let without_decisions = |base| decide(base, &mut Trace::default(), &mut Replay::default());
+    let without_decisions =
+        |base| decide(base, &mut Trace::default(), &mut Replay::default()).or_else(Stop::into_outcome);
     let mut alternatives: Vec<u64> =
         resolved.alternatives.into_iter().filter(|other| *other != resolved.base).collect();
     alternatives.dedup();
@@ -148,7 +144,8 @@ pub(super) fn decide_with_base<'a>(
         let (ours, theirs) = (without_decisions(resolved.base)?, without_decisions(other)?);
         if ours != theirs {
             trace.add_flag(
-                Step::new(citation.clone(), "base-depends")
+                citation
+                    .step("base-depends")
                     .with("base", resolved.base)
                     .with("other_base", other)
                     .with("outcome", outcome_word(&ours))
@@ -159,6 +156,51 @@ pub(super) fn decide_with_base<'a>(
         }
     }
     Ok(build_determination(tally, outcome, trace))
+}
+
+/// Calls [`decide_with_base`] with the edition's base. See [`base_citation`] for `turnout_citation`.
+pub(super) fn decide_with_edition_base<'a>(
+    tally: &ConstituencyCount,
+    edition: &Edition,
+    turnout_citation: &Citation,
+    replay: &mut Replay<'a>,
+    decide: impl Fn(u64, &mut Trace, &mut Replay<'a>) -> Answer<Outcome>,
+) -> Result<Determination, Error> {
+    decide_with_base(tally, edition.base().value, base_citation(edition, turnout_citation), replay, decide)
+}
+
+/// Returns the base of the percentages and records its step, without comparing alternative bases.
+pub(super) fn record_base(
+    tally: &ConstituencyCount,
+    base: Base,
+    citation: &Citation,
+    trace: &mut Trace,
+) -> Answer<u64> {
+    let resolved = resolve_base(tally, base, citation)?
+        .map_err(|account| missing_figure_outcome(account.name(), citation, trace))?;
+    trace.add_step(resolved.step);
+    Ok(resolved.base)
+}
+
+/// Calls `decide` with an empty trace, and returns its outcome with the steps that it recorded.
+pub(super) fn determine(
+    tally: &ConstituencyCount,
+    decide: impl FnOnce(&mut Trace) -> Answer<Outcome>,
+) -> Result<Determination, Error> {
+    let mut trace = Trace::default();
+    let outcome = decide(&mut trace).or_else(Stop::into_outcome)?;
+    Ok(build_determination(tally, outcome, trace))
+}
+
+/// Returns a determination whose only step is that `figure` is missing.
+pub(super) fn missing_figure_determination(
+    tally: &ConstituencyCount,
+    figure: &str,
+    citation: &Citation,
+) -> Determination {
+    let mut trace = Trace::default();
+    let outcome = missing_figure_outcome(figure, citation, &mut trace);
+    build_determination(tally, outcome, trace)
 }
 
 pub(super) fn build_determination(tally: &ConstituencyCount, outcome: Outcome, trace: Trace) -> Determination {

@@ -3,7 +3,7 @@
 use std::borrow::Cow;
 
 use super::Error;
-use crate::count::{ContestSums, Count};
+use crate::count::{Account, ContestSums, Count};
 use crate::election::{BallotOption, Constituency, Contest, ContestKind, Role};
 use crate::outcome::Step;
 use crate::rules::ListSettings;
@@ -101,6 +101,18 @@ impl<'a> ConstituencyCount<'a> {
     /// Returns the total number of votes, including votes against all.
     pub(super) fn votes_cast(&self) -> Result<u64, Error> {
         self.count.votes_cast().map_err(|_| self.overflow_error())
+    }
+
+    /// Returns the number of valid ballots that are not counted, which only a referendum has. If no station reports
+    /// them, there are none. If only some stations do, the total is unknown.
+    pub(super) fn not_counted(&self) -> Option<u64> {
+        let has_line = self.count.accounts.contains_key(&Account::NotCounted);
+        if has_line { self.count.account(Account::NotCounted) } else { Some(0) }
+    }
+
+    /// Returns the total votes for the options with `role`.
+    pub(super) fn votes_with_role(&self, role: Role) -> u64 {
+        self.with_role(role).map(|option| self.votes_for(option)).sum()
     }
 
     pub(super) fn overflow_error(&self) -> Error {

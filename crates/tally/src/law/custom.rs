@@ -2,20 +2,23 @@
 //! whose election procedure is set locally (Art. 89(2)).
 
 use super::annulment::decide_quorum;
-use super::base::{ballots_in_boxes, build_determination, decide_with_base, outcome_options, resolve_base};
+use super::base::{
+    ballots_in_boxes, build_determination, decide_with_base, determine, missing_figure_determination, outcome_options,
+    resolve_base,
+};
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::edition::{Provision, SingleList};
-use super::electorate::{eligible_voters, eligible_voters_with_fallback, missing_figure_outcome};
+use super::electorate::{eligible_voters, missing_figure_outcome};
 use super::lists::ListRule;
 use super::national::NationalTotals;
 use super::plurality::{elect_by_plurality, report_leaders};
 use super::referendum::check_adoption;
-use super::replay::Replay;
+use super::replay::{Answer, Replay};
 use super::rounds::{Fallback, FirstRoundRule, PreviousRound, Replacement, SecondRoundRule, first_round, second_round};
 use super::{Citation, Error, ranked};
 use crate::count::Account;
 use crate::election::Role;
-use crate::outcome::{Determination, Outcome, Step};
+use crate::outcome::{Determination, Outcome};
 use crate::rules::{Base, CustomRule};
 use crate::share::Threshold;
 use crate::text::Id;
@@ -37,9 +40,7 @@ pub(super) fn decide_first_round(
     if !outcome_options(&determination.outcome).iter().any(|option| write_ins.contains(option)) {
         return Ok(determination);
     }
-    let mut trace = Trace::default();
-    let outcome = missing_figure_outcome("written_in", &Citation::custom(), &mut trace);
-    Ok(build_determination(tally, outcome, trace))
+    Ok(missing_figure_determination(tally, "written_in", &Citation::custom()))
 }
 
 /// Calls `decide` if enough voters cast a ballot, valid or not. A runoff uses the electorate of its `first` round
@@ -52,25 +53,29 @@ fn decide_with_quorum(
     decide: impl FnOnce(&mut Replay) -> Result<Determination, Error>,
 ) -> Result<Determination, Error> {
     let Some(quorum) = quorum else { return decide(replay) };
-    let (citation, mut trace) = (Citation::custom(), Trace::default());
-    let outcome =
-        match (eligible_voters_with_fallback(tally, first, &citation, &mut trace), ballots_in_boxes(tally, &citation)?)
-        {
-            (Err(unresolved), _) => unresolved,
-            (_, None) => missing_figure_outcome(Account::InBoxes.name(), &citation, &mut trace),
-            (Ok(entitled), Some(cast)) => {
-                match decide_quorum(tally, (cast, entitled), quorum, &citation, &mut trace, replay)? {
-                    Ok(true) => {
-                        let mut determination = decide(replay)?;
-                        determination.steps.splice(..0, trace.steps);
-                        determination.flags.splice(..0, trace.flags);
-                        return Ok(determination);
-                    }
-                    other => other.err().unwrap_or(Outcome::NotValid),
-                }
-            }
-        };
-    Ok(build_determination(tally, outcome, trace))
+    let mut trace = Trace::default();
+    if let Err(stop) = check_turnout(tally, first, quorum, &mut trace, replay) {
+        return Ok(build_determination(tally, stop.into_outcome()?, trace));
+    }
+    let mut determination = decide(replay)?;
+    determination.steps.splice(..0, trace.steps);
+    determination.flags.splice(..0, trace.flags);
+    Ok(determination)
+}
+
+/// Checks the ballots in the boxes against the quorum.
+fn check_turnout(
+    tally: &ConstituencyCount,
+    first: Option<&ConstituencyCount>,
+    quorum: Threshold,
+    trace: &mut Trace,
+    replay: &mut Replay,
+) -> Answer<()> {
+    let citation = Citation::custom();
+    let cast = ballots_in_boxes(tally, &citation)?;
+    let entitled = eligible_voters(tally, first, &citation, trace)?;
+    let cast = cast.ok_or_else(|| missing_figure_outcome(Account::InBoxes.name(), &citation, trace))?;
+    decide_quorum(tally, (cast, entitled), quorum, &citation, trace, replay)
 }
 
 fn apply_rule(
@@ -82,9 +87,7 @@ fn apply_rule(
     match rule {
         CustomRule::Count => {
             tally.validate_contenders()?;
-            let mut trace = Trace::default();
-            let outcome = report_leaders(tally, &Citation::custom(), &mut trace);
-            Ok(build_determination(tally, outcome, trace))
+            determine(tally, |trace| Ok(report_leaders(tally, &Citation::custom(), trace)))
         }
         CustomRule::Majority { bar: threshold, base, runoff } => {
             tally.validate_contenders()?;
@@ -99,9 +102,7 @@ fn apply_rule(
         CustomRule::Plurality { seats } => {
             tally.validate_contenders()?;
             let seats = tally.constituency.seats.unwrap_or(*seats);
-            let mut trace = Trace::default();
-            let outcome = elect_by_plurality(tally, seats, &Citation::custom(), &mut trace, replay)?;
-            Ok(build_determination(tally, outcome, trace))
+            determine(tally, |trace| elect_by_plurality(tally, seats, &Citation::custom(), trace, replay))
         }
         CustomRule::PartyList { seats, bar: threshold, base, method } => {
             tally.validate_contenders()?;
@@ -116,7 +117,7 @@ fn apply_rule(
             match nation {
                 Some(nation) => decide_with_national_threshold(tally, &rule, *base, nation, replay),
                 None => decide_with_base(tally, *base, &Citation::custom(), replay, |base, trace, replay| {
-                    rule.distribute(tally, base, trace, replay)
+                    rule.distribute(tally, base, None, trace, replay)
                 }),
             }
         }
@@ -142,8 +143,8 @@ fn decide_with_national_threshold(
     let citation = Citation::custom();
     let mut determination =
         decide_with_base(&nation.base_count(tally), base, &citation, replay, |base, trace, replay| {
-            trace.add_step(Step::new(citation.clone(), "nation-base").with("base", base));
-            rule.distribute_among(tally, base, Some(nation), trace, replay)
+            trace.add_step(citation.step("nation-base").with("base", base));
+            rule.distribute(tally, base, Some(nation), trace, replay)
         })?;
     // The first step must record the constituency's base, not the national one.
     if let (Some(first), Ok(local)) = (determination.steps.first_mut(), resolve_base(tally, base, &citation)?)
@@ -162,14 +163,8 @@ fn decide_question(
     let citation = Citation::custom();
     decide_with_base(tally, base, &citation, replay, |base, trace, replay| {
         if let Some(quorum) = quorum {
-            let entitled = match eligible_voters(tally, &citation, trace) {
-                Ok(entitled) => entitled,
-                Err(unresolved) => return Ok(unresolved),
-            };
-            match decide_quorum(tally, (base, entitled), quorum, &citation, trace, replay)? {
-                Ok(true) => {}
-                other => return Ok(other.err().unwrap_or(Outcome::NotValid)),
-            }
+            let entitled = eligible_voters(tally, None, &citation, trace)?;
+            decide_quorum(tally, (base, entitled), quorum, &citation, trace, replay)?;
         }
         let adopted = check_adoption(tally, base, threshold, &citation, trace);
         Ok(if adopted { Outcome::Adopted } else { Outcome::NotAdopted })

@@ -6,10 +6,9 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::base::build_determination;
+use super::base::{build_determination, missing_figure_determination};
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::edition::{ConstituencyRule, Known, MaslikhatSeats, Provision};
-use super::electorate::missing_figure_outcome;
 use super::national::NationalTotals;
 use super::referendum::Regions;
 use super::replay::{Replay, unused_decision_error};
@@ -19,7 +18,7 @@ use super::{
 };
 use crate::count::ContestSums;
 use crate::election::{Constituency, Contest, ContestKind, Election, Region, Role, Round};
-use crate::outcome::{Determination, Outcome, RecordedDecision, Step};
+use crate::outcome::{Determination, Outcome, RecordedDecision};
 use crate::rules::{CustomRule, ListSettings};
 use crate::text::Id;
 
@@ -177,7 +176,7 @@ pub fn decide_election(
 fn partial_result(contest: &Contest, sums: &ContestSums) -> Result<ContestResult, Error> {
     let determine = |constituency| {
         let mut trace = Trace::default();
-        trace.add_step(Step::new(Citation::custom(), "part-of-an-election"));
+        trace.add_step(Citation::custom().step("part-of-an-election"));
         Ok(build_determination(
             &ConstituencyCount::new(contest, constituency, sums, &ListSettings::new())?,
             Outcome::Figures,
@@ -220,7 +219,8 @@ pub fn decide(case: Case, edition: &Edition) -> Result<Vec<Determination>, Error
         let is_annulled = contest.is_annulled_in(&constituency.id, case.sums);
         let mut determination = match &contest.round {
             _ if is_annulled => annulment::leave_open(&tally, edition),
-            _ if contest.ranked => unresolved_ranked_contest(&tally),
+            // Only the first preferences were counted.
+            _ if contest.ranked => missing_figure_determination(&tally, "preferences", &Citation::custom()),
             Round::First => first_round(&tally, &case, nation.as_ref(), edition, &mut replay)?,
             Round::Second { .. } => second_round(&tally, &case, edition, &mut replay)?,
         };
@@ -235,13 +235,6 @@ pub fn decide(case: Case, edition: &Edition) -> Result<Vec<Determination>, Error
     Ok(determinations)
 }
 
-/// Leaves a ranked contest unresolved, because only its first preferences were counted.
-fn unresolved_ranked_contest(tally: &ConstituencyCount) -> Determination {
-    let mut trace = Trace::default();
-    let outcome = missing_figure_outcome("preferences", &Citation::custom(), &mut trace);
-    build_determination(tally, outcome, trace)
-}
-
 fn first_round(
     tally: &ConstituencyCount,
     case: &Case,
@@ -250,38 +243,26 @@ fn first_round(
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
     match &tally.contest.kind {
-        ContestKind::Custom(rule) => {
-            return custom::decide_first_round(tally, rule, nation, replay);
-        }
+        ContestKind::Custom(_) => {}
         ContestKind::Referendum { .. } => tally.validate_question()?,
-        _ => tally.validate_contenders()?,
+        ContestKind::MajilisList | ContestKind::Maslikhat { .. } => tally.validate_contenders()?,
+        _ => {
+            tally.validate_contenders()?;
+            tally.validate_seats(1)?;
+        }
     }
     match &tally.contest.kind {
-        ContestKind::President => {
-            tally.validate_seats(1)?;
-            president::decide_first_round(tally, edition, replay)
-        }
+        ContestKind::President => president::decide_first_round(tally, edition, replay),
         ContestKind::MajilisList => {
             tally.validate_seats(edition.list_seats().value)?;
             majilis::decide_lists(tally, edition, replay)
         }
-        ContestKind::MajilisConstituency => {
-            tally.validate_seats(1)?;
-            match edition.constituency_rule().value {
-                ConstituencyRule::Majority => majilis::decide_first_round(tally, edition, replay),
-                ConstituencyRule::Plurality | ConstituencyRule::None => {
-                    majilis::decide_plurality(tally, edition, replay)
-                }
-            }
-        }
-        ContestKind::Senate => {
-            tally.validate_seats(1)?;
-            senate::decide_first_round(tally, edition, replay)
-        }
-        ContestKind::Akim => {
-            tally.validate_seats(1)?;
-            akim::decide_first_round(tally, edition, replay)
-        }
+        ContestKind::MajilisConstituency => match edition.constituency_rule().value {
+            ConstituencyRule::Majority => majilis::decide_first_round(tally, edition, replay),
+            ConstituencyRule::Plurality | ConstituencyRule::None => majilis::decide_plurality(tally, edition, replay),
+        },
+        ContestKind::Senate => senate::decide_first_round(tally, edition, replay),
+        ContestKind::Akim => akim::decide_first_round(tally, edition, replay),
         ContestKind::Maslikhat { level, by } => maslikhat::decide_first_round(tally, (*level, *by), edition, replay),
         ContestKind::Referendum { amends_constitution, announced_regions } => {
             let regions = Regions {
@@ -316,7 +297,7 @@ fn second_round(
     }?;
     let pair = determination.steps.iter().find(|step| step.key == "second-round-pair");
     if let (None, Some(step)) = (previous, pair.or(determination.steps.last())) {
-        determination.flags.push(Step::new(step.citation.clone(), "first-round-not-given"));
+        determination.flags.push(step.citation.step("first-round-not-given"));
     }
     Ok(determination)
 }
@@ -445,16 +426,14 @@ fn flag_unexpected_options(tally: &ConstituencyCount, edition: &Edition, determi
     let Some(citation) = determination.steps.first().map(|step| step.citation.clone()) else { return };
     let custom = matches!(tally.contest.kind, ContestKind::Custom(_));
     if !custom && !edition.against_all() && tally.with_role(Role::AgainstAll).next().is_some() {
-        determination.flags.push(Step::new(citation.clone(), "against-all-unforeseen"));
+        determination.flags.push(citation.step("against-all-unforeseen"));
     }
     for option in tally.with_role(Role::Withdrawn) {
-        if tally.contest.ranked_reading().is_some() {
-            determination
-                .flags
-                .push(Step::new(citation.clone(), "withdrawn-passed-over").with("option", tally.id(option)));
-            continue;
-        }
-        let step = Step::new(citation.clone(), "withdrawn-on-ballot").with("option", tally.id(option));
-        determination.flags.push(step.with("votes", tally.votes_for(option)));
+        let flag = if tally.contest.ranked_reading().is_some() {
+            citation.step("withdrawn-passed-over")
+        } else {
+            citation.step("withdrawn-on-ballot").with("votes", tally.votes_for(option))
+        };
+        determination.flags.push(flag.with("option", tally.id(option)));
     }
 }

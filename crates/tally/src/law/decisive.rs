@@ -74,10 +74,9 @@ pub(super) struct ComparisonBuilder<'a> {
 impl<'a> ComparisonBuilder<'a> {
     pub(super) fn new(tally: &'a ConstituencyCount<'a>, determination: &'a Determination) -> Option<Self> {
         let base = determination.steps.iter().find(|step| step.key.starts_with("base-"));
-        let base_is_all_ballots = base.is_some_and(|step| step.key != "base-valid");
         let (votes, invalid) = (tally.votes_cast().ok()?, ballots_without_vote(tally)?);
         let (base_is_all_ballots, invalid, unaccounted) =
-            match base.filter(|_| base_is_all_ballots).and_then(|step| step.values.get("base")) {
+            match base.filter(|step| step.key != "base-valid").and_then(|step| step.values.get("base")) {
                 Some(Value::Number(base)) => {
                     let invalid = invalid.unwrap_or_else(|| base.saturating_sub(votes));
                     (true, invalid, i128::from(*base) - i128::from(votes) - i128::from(invalid))
@@ -203,6 +202,12 @@ impl<'a> ComparisonBuilder<'a> {
         pairs.filter(|(from, to)| from != to).collect()
     }
 
+    /// Returns the comparison that the option `from` has more votes than the option `to`.
+    fn lead_comparison(&self, citation: &'a Citation, from: usize, to: usize) -> Option<SparseComparison<'a>> {
+        let change = Change::Place { from: self.tally.id(from), to: self.tally.id(to) };
+        self.weighted(change, citation, &[(from, 1), (to, -1)], 0, false)
+    }
+
     /// Returns the comparisons that each of `leaders` has more votes than every other contender.
     fn lead_comparisons(&self, citation: &'a Citation, leaders: &[Id]) -> Option<Vec<SparseComparison<'a>>> {
         let mut others = self.tally.contenders();
@@ -211,10 +216,7 @@ impl<'a> ComparisonBuilder<'a> {
         others.retain(|option| !leader_set.contains(option));
         self.rivals(&leaders, &others, |_| 0)
             .into_iter()
-            .map(|(from, to)| {
-                let change = Change::Place { from: self.tally.id(from), to: self.tally.id(to) };
-                self.weighted(change, citation, &[(from, 1), (to, -1)], 0, false)
-            })
+            .map(|(from, to)| self.lead_comparison(citation, from, to))
             .collect()
     }
 
@@ -373,12 +375,8 @@ impl<'a> ComparisonBuilder<'a> {
         let (numerator, denominator, seats) =
             (i128::from(*numerator), i128::from(*denominator), i128::from(next_seats.checked_add(*leader_seats)?));
         let contenders = self.tally.contenders().into_iter().filter(|option| *option != *leader && *option != next);
-        let mut comparisons = contenders
-            .map(|other| {
-                let change = Change::Place { from: self.tally.id(next), to: self.tally.id(other) };
-                self.weighted(change, &step.citation, &[(next, 1), (other, -1)], 0, false)
-            })
-            .collect::<Option<Vec<_>>>()?;
+        let mut comparisons =
+            contenders.map(|other| self.lead_comparison(&step.citation, next, other)).collect::<Option<Vec<_>>>()?;
         let claim = seats.checked_mul(numerator)?;
         let leader_weight = |number: u64| i128::from(number).checked_mul(denominator);
         if *leader_seats > 0 {
@@ -422,9 +420,7 @@ fn ballots_without_vote(tally: &ConstituencyCount) -> Option<Option<u64>> {
     if tally.count.stations == 0 {
         return Some(Some(0));
     }
-    let has_line = tally.count.accounts.contains_key(&Account::NotCounted);
-    let not_counted = if has_line { tally.count.account(Account::NotCounted) } else { Some(0) };
-    match tally.count.account(Account::Invalid).zip(not_counted) {
+    match tally.count.account(Account::Invalid).zip(tally.not_counted()) {
         None => Some(None),
         Some((invalid, not_counted)) => invalid.checked_add(not_counted).map(Some),
     }

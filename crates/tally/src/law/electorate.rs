@@ -3,21 +3,13 @@
 use super::Citation;
 use super::constituency_count::{ConstituencyCount, Trace};
 use crate::count::Account;
-use crate::outcome::{Outcome, Question, QuestionKind, Step, Value};
+use crate::outcome::{Outcome, Question, QuestionKind, Value};
 use crate::text::Id;
 
 /// Returns the number of eligible voters from the constituency's definition, or else from the protocols. Raises a flag
-/// if both have a number and the two differ.
+/// if both have a number and the two differ. A second round on the same day falls back to the number from the `first`
+/// round.
 pub(super) fn eligible_voters(
-    tally: &ConstituencyCount,
-    citation: &Citation,
-    trace: &mut Trace,
-) -> Result<u64, Outcome> {
-    eligible_voters_with_fallback(tally, None, citation, trace)
-}
-
-/// Like [`eligible_voters`], but a second round on the same day falls back to the number from the `first` round.
-pub(super) fn eligible_voters_with_fallback(
     tally: &ConstituencyCount,
     first: Option<&ConstituencyCount>,
     citation: &Citation,
@@ -29,7 +21,7 @@ pub(super) fn eligible_voters_with_fallback(
     let annulled = annulled.filter_map(|station| station.voters).fold(0, u64::saturating_add);
     match (tally.constituency.entitled, on_list) {
         (Some(entitled), Some(on_list)) if entitled != on_list.saturating_add(annulled) => {
-            let step = Step::new(citation.clone(), "entitled-differs");
+            let step = citation.step("entitled-differs");
             trace.add_flag(step.with("entitled", entitled).with("on_list", on_list));
             Ok(entitled)
         }
@@ -47,7 +39,7 @@ pub(super) fn eligible_voters_with_fallback(
 /// maslikhat seat was previously filled.
 pub(super) fn missing_figure_outcome(figure: &str, citation: &Citation, trace: &mut Trace) -> Outcome {
     let word = Value::Word(format!("account-{figure}"));
-    trace.add_step(Step::new(citation.clone(), "figure-missing").with("figure", word));
+    trace.add_step(citation.step("figure-missing").with("figure", word));
     let among = Id::new(figure).into_iter().collect();
     Outcome::Unresolved { question: Question { kind: QuestionKind::MissingFigure, among, choose: 1 } }
 }

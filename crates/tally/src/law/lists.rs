@@ -1,15 +1,16 @@
 //! Seat allocation for party lists: the threshold, followed by largest remainders or highest averages. Each phase
 //! records one step for each list.
 
+use super::base::decide_with_edition_base;
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::edition::{Provision, SingleList};
 use super::national::NationalTotals;
 use super::replay::{Answer, Replay};
-use super::{Citation, Error};
-use crate::outcome::{ListSeats, Outcome, QuestionKind, Step, Value};
+use super::{Citation, Edition, Error};
+use crate::outcome::{Determination, ListSeats, Outcome, QuestionKind, Value};
 use crate::rules::Method;
 use crate::rules::party_list::{
-    Divisors, LargestRemainders, RemainderTie, SeatTie, apply_threshold, highest_averages, largest_remainders,
+    Divisors, LargestRemainders, SeatTie, apply_threshold, highest_averages, largest_remainders,
 };
 use crate::rules::plurality::plurality;
 use crate::share::{Ratio, Threshold};
@@ -40,35 +41,37 @@ impl ListRule {
         self.threshold.as_ref().map_or_else(|| self.citation.clone(), |threshold| threshold.at.clone())
     }
 
-    /// Distributes the seats. The threshold is measured as a share of `base`.
-    pub(super) fn distribute(
+    /// Distributes the seats with the edition's base of the percentages.
+    pub(super) fn decide(
         &self,
         tally: &ConstituencyCount,
-        base: u64,
-        trace: &mut Trace,
+        edition: &Edition,
         replay: &mut Replay,
-    ) -> Result<Outcome, Error> {
-        self.distribute_among(tally, base, None, trace, replay)
+    ) -> Result<Determination, Error> {
+        decide_with_edition_base(tally, edition, &self.admission_citation(), replay, |base, trace, replay| {
+            self.distribute(tally, base, None, trace, replay)
+        })
     }
 
-    /// Like [`Self::distribute`], but applies the threshold to the lists' national votes if `nation` is given.
-    pub(super) fn distribute_among(
+    /// Distributes the seats. The threshold is a share of `base`, and applies to the lists' national votes if `nation`
+    /// is given.
+    pub(super) fn distribute(
         &self,
         tally: &ConstituencyCount,
         base: u64,
         nation: Option<&NationalTotals>,
         trace: &mut Trace,
         replay: &mut Replay,
-    ) -> Result<Outcome, Error> {
+    ) -> Answer<Outcome> {
         if base == 0 {
             // With a base of zero, there are no shares to compare with the threshold.
-            trace.add_step(Step::new(self.admission_citation(), "nobody-took-part"));
+            trace.add_step(self.admission_citation().step("nobody-took-part"));
             return Ok(Outcome::NotDistributed);
         }
         let admitted = self.admit(tally, base, nation, trace);
         let votes: u128 = admitted.iter().map(|&list| u128::from(tally.votes_for(list))).sum();
         if votes == 0 {
-            trace.add_step(Step::new(self.admission_citation(), "no-list-admitted"));
+            trace.add_step(self.admission_citation().step("no-list-admitted"));
             return Ok(Outcome::NotDistributed);
         }
         let seats = match (&admitted[..], self.single.value) {
@@ -77,10 +80,7 @@ impl ListRule {
             }
             _ => self.allocate(tally, &admitted, trace, replay)?,
         };
-        match seats {
-            Ok(seats) => self.build_outcome(tally, &seats, trace),
-            Err(unresolved) => Ok(unresolved),
-        }
+        Ok(self.build_outcome(tally, &seats, trace)?)
     }
 
     /// Returns the lists that meet their threshold, in ballot order. Steps for lists with an individual threshold are
@@ -96,7 +96,7 @@ impl ListRule {
         let national = nation.map(|nation| nation.votes_for_options(tally));
         let votes = national.as_deref().unwrap_or(tally.votes());
         let step = |key, list, votes: u64| {
-            Step::new(self.admission_citation(), key).with("list", tally.id(list)).with("votes", votes)
+            self.admission_citation().step(key).with("list", tally.id(list)).with("votes", votes)
         };
         let mut lists = tally.contenders();
         lists.compact_sort_by_key(|list| tally.threshold_override(*list).is_some());
@@ -156,19 +156,27 @@ impl ListRule {
             .map_err(|_| tally.overflow_error())?;
         self.record_quota_steps(tally, &result, trace);
         if let &[only] = admitted {
-            let step = Step::new(self.citation.clone(), "one-list-takes-all").with("list", tally.id(only));
+            let step = self.citation.step("one-list-takes-all").with("list", tally.id(only));
             trace.add_step(step.with("seats", self.seats.value));
         }
         let mut seats = vec![0; tally.votes().len()];
         for list in &result.lists {
             seats[list.list] = list.seats();
         }
-        let Some(tie) = &result.tie else { return Ok(Ok(seats)) };
+        let Some(tie) = &result.tie else { return Ok(seats) };
         let remainder =
             result.lists.iter().find(|list| tie.among.contains(&list.list)).map_or(0, |list| list.remainder);
         let remainder = Value::Fraction(remainder, result.votes);
-        self.record_registration_tiebreak(tally, tie, &remainder, trace);
-        let Some(unresolved) = &tie.open else { return Ok(Ok(seats)) };
+        if !tie.earlier.is_empty() {
+            trace.add_step(
+                self.citation
+                    .step("remainders-equal-registration")
+                    .with("options", tally.ids(&tie.among))
+                    .with("chosen", tally.ids(&tie.earlier))
+                    .with("remainder", remainder.clone()),
+            );
+        }
+        let Some(unresolved) = &tie.open else { return Ok(seats) };
         self.break_tie(tally, unresolved, ("remainders-equal", "remainder", remainder), seats, trace, replay)
     }
 
@@ -177,7 +185,8 @@ impl ListRule {
         self.record_quota(result.votes, trace);
         for list in &result.lists {
             trace.add_step(
-                Step::new(self.citation.clone(), "integer-seats")
+                self.citation
+                    .step("integer-seats")
                     .with("list", tally.id(list.list))
                     .with("votes", list.votes)
                     .with("seats", list.integer)
@@ -190,7 +199,8 @@ impl ListRule {
         extra.compact_sort_by_key(|list| (std::cmp::Reverse(list.remainder), list.list));
         for list in extra {
             trace.add_step(
-                Step::new(self.citation.clone(), "remainder-seat")
+                self.citation
+                    .step("remainder-seat")
                     .with("list", tally.id(list.list))
                     .with("remainder", Value::Fraction(list.remainder, result.votes)),
             );
@@ -199,28 +209,12 @@ impl ListRule {
 
     fn record_quota(&self, votes: u64, trace: &mut Trace) {
         trace.add_step(
-            Step::new(self.citation.clone(), "quota")
+            self.citation
+                .step("quota")
                 .with("votes", votes)
                 .with("seats", self.seats.value)
                 .with("quota", Value::Fraction(votes, self.seats.value)),
         );
-    }
-
-    fn record_registration_tiebreak(
-        &self,
-        tally: &ConstituencyCount,
-        tie: &RemainderTie,
-        remainder: &Value,
-        trace: &mut Trace,
-    ) {
-        if !tie.earlier.is_empty() {
-            trace.add_step(
-                Step::new(self.citation.clone(), "remainders-equal-registration")
-                    .with("options", tally.ids(&tie.among))
-                    .with("chosen", tally.ids(&tie.earlier))
-                    .with("remainder", remainder.clone()),
-            );
-        }
     }
 
     fn allocate_by_averages(
@@ -238,7 +232,8 @@ impl ListRule {
             seats[list.list] = list.seats;
             let last = list.last.map_or(Value::Fraction(0, 1), |divisor| Value::Fraction(list.votes, divisor));
             trace.add_step(
-                Step::new(self.citation.clone(), "average-seats")
+                self.citation
+                    .step("average-seats")
                     .with("list", tally.id(list.list))
                     .with("votes", list.votes)
                     .with("seats", list.seats)
@@ -246,7 +241,7 @@ impl ListRule {
                     .with("next", Value::Fraction(list.votes, list.next)),
             );
         }
-        let Some(tie) = &result.tie else { return Ok(Ok(seats)) };
+        let Some(tie) = &result.tie else { return Ok(seats) };
         let first = result.lists.iter().find(|list| tie.among.contains(&list.list));
         let average = first.map_or(Value::Fraction(0, 1), |list| Value::Fraction(list.votes, list.next));
         self.break_tie(tally, tie, ("averages-equal", "average", average), seats, trace, replay)
@@ -262,21 +257,17 @@ impl ListRule {
         trace: &mut Trace,
         replay: &mut Replay,
     ) -> Answer<Seats> {
-        let choose = u64::try_from(tie.choose).map_err(|_| tally.overflow_error())?;
         trace.add_step(
-            Step::new(self.citation.clone(), key)
+            self.citation
+                .step(key)
                 .with("options", tally.ids(&tie.among))
-                .with("choose", choose)
+                .with("choose", tie.choose as u64)
                 .with(name, claim),
         );
-        let question = (tie.among.as_slice(), tie.choose);
-        let chosen = replay.choose(tally, trace, &self.citation, QuestionKind::Seat, question)?;
-        Ok(chosen.map(|chosen| {
-            for list in chosen {
-                seats[list] += 1;
-            }
-            seats
-        }))
+        for list in replay.choose(tally, trace, &self.citation, QuestionKind::Seat, (&tie.among, tie.choose))? {
+            seats[list] += 1;
+        }
+        Ok(seats)
     }
 
     /// Allocates the seats if only the list `only` meets the threshold. The runner-up is also admitted, with a reduced
@@ -292,25 +283,26 @@ impl ListRule {
         let others: Vec<usize> = tally.contenders().into_iter().filter(|&list| list != only).collect();
         let result = plurality(tally.votes(), &others, 1);
         let next = match (result.elected.first(), result.tie) {
-            (Some(&next), _) => next,
+            (Some(&next), _) => Some(next),
             (None, Some(tie)) => {
-                let step = Step::new(self.citation.clone(), "next-list-tied");
-                trace.add_step(step.with("options", tally.ids(&tie.among)).with("votes", tie.votes));
-                let question = (tie.among.as_slice(), tie.choose);
-                match replay.choose(tally, trace, &self.citation, QuestionKind::Admission, question)? {
-                    Ok(chosen) => match chosen.first() {
-                        Some(&next) => next,
-                        None => return self.allocate(tally, &[only], trace, replay),
-                    },
-                    Err(unresolved) => return Ok(Err(unresolved)),
-                }
+                trace.add_step(
+                    self.citation
+                        .step("next-list-tied")
+                        .with("options", tally.ids(&tie.among))
+                        .with("votes", tie.votes),
+                );
+                replay
+                    .choose(tally, trace, &self.citation, QuestionKind::Admission, (&tie.among, tie.choose))?
+                    .first()
+                    .copied()
             }
             (None, None) => {
-                trace.add_step(Step::new(self.citation.clone(), "no-next-list"));
-                return self.allocate(tally, &[only], trace, replay);
+                trace.add_step(self.citation.step("no-next-list"));
+                None
             }
         };
-        self.allocate_reduced_share(tally, [only, next], factor, least, trace).map(Ok)
+        let Some(next) = next else { return self.allocate(tally, &[only], trace, replay) };
+        Ok(self.allocate_reduced_share(tally, [only, next], factor, least, trace)?)
     }
 
     /// Gives the runner-up its votes divided by the quota and multiplied by `factor`, but at least `least` seats, and
@@ -324,7 +316,7 @@ impl ListRule {
         trace: &mut Trace,
     ) -> Result<Seats, Error> {
         let (votes, total) = (tally.votes_for(next), self.seats.value);
-        let list_step = |key| Step::new(self.single.at.clone(), key).with("list", tally.id(next));
+        let list_step = |key| self.single.at.step(key).with("list", tally.id(next));
         trace.add_step(list_step("next-list-admitted").with("votes", votes));
         self.record_quota(tally.votes_for(only), trace);
         let product = u128::from(votes)
@@ -354,7 +346,7 @@ impl ListRule {
             trace.add_flag(list_step("reduced-quota-reading").with("seats", seats).with("otherwise", alternative));
         }
         let rest = total - seats;
-        let step = Step::new(self.citation.clone(), "rest-of-seats").with("list", tally.id(only));
+        let step = self.citation.step("rest-of-seats").with("list", tally.id(only));
         trace.add_step(step.with("seats", rest));
         let mut allocation = vec![0; tally.votes().len()];
         allocation[only] = rest;
@@ -372,7 +364,8 @@ impl ListRule {
             let vacant = candidates.map_or(0, |candidates| seats.saturating_sub(candidates));
             if let (Some(candidates), 1..) = (candidates, vacant) {
                 trace.add_step(
-                    Step::new(self.citation.clone(), "list-too-short")
+                    self.citation
+                        .step("list-too-short")
                         .with("list", option.clone())
                         .with("seats", seats)
                         .with("candidates", candidates)
@@ -382,7 +375,7 @@ impl ListRule {
             total_vacant = total_vacant.checked_add(vacant).ok_or_else(|| tally.overflow_error())?;
             lists.push(ListSeats { option, seats, vacant });
         }
-        let step = Step::new(self.seats.at.clone(), "seats-distributed");
+        let step = self.seats.at.step("seats-distributed");
         trace.add_step(step.with("seats", self.seats.value).with("vacant", total_vacant));
         Ok(Outcome::Seats { seats: lists, vacant: total_vacant })
     }

@@ -1,7 +1,7 @@
 //! Elections to the Majilis and, since 2026, the Kurultai: party-list seats and single-mandate constituencies.
 
-use super::base::{base_citation, build_determination, decide_with_base};
-use super::constituency_count::{ConstituencyCount, Trace};
+use super::base::determine;
+use super::constituency_count::ConstituencyCount;
 use super::lists::ListRule;
 use super::plurality::{elect_by_plurality, tied_leaders};
 use super::replay::Replay;
@@ -9,7 +9,7 @@ use super::rounds::{
     Fallback, FirstRoundRule, PreviousRound, Replacement, SecondRoundRule, decide_majority_round, second_round,
 };
 use super::{Citation, Edition, Error};
-use crate::outcome::{Determination, Outcome, Step};
+use crate::outcome::{Determination, Outcome};
 use crate::rules::Method;
 use crate::share::Threshold;
 
@@ -40,10 +40,7 @@ pub(super) fn decide_lists(
         by_registration: true,
         citation: DISTRIBUTION,
     };
-    let base_provision = base_citation(edition, edition.list_bar().at.clone());
-    decide_with_base(tally, edition.base().value, &base_provision, replay, |base, trace, replay| {
-        rule.distribute(tally, base, trace, replay)
-    })
+    rule.decide(tally, edition, replay)
 }
 
 /// Decides the first round in a constituency by majority (Art. 51(5)).
@@ -94,21 +91,18 @@ pub(super) fn decide_plurality(
     edition: &Edition,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
-    let (mut trace, citation) = (Trace::default(), &edition.constituency_rule().at);
-    let tie = match edition.constituency_repeat_voting() {
-        Some(repeat_voting) => tied_leaders(tally, citation, &mut trace)?.map(|leaders| (leaders, repeat_voting)),
-        None => None,
-    };
-    let Some((leaders, repeat_voting)) = tie else {
-        let outcome = elect_by_plurality(tally, 1, citation, &mut trace, replay)?;
-        return Ok(build_determination(tally, outcome, trace));
-    };
-    let outcome = if tally.contenders().len() == 2 {
-        trace.add_step(Step::new(REPEAT_ELECTION_AFTER_TIE, "repeat-election"));
-        Outcome::RepeatElection
-    } else {
-        trace.add_step(Step::new(repeat_voting.clone(), "runoff-of-tied").with("options", leaders.clone()));
-        Outcome::Runoff { between: leaders }
-    };
-    Ok(build_determination(tally, outcome, trace))
+    let citation = &edition.constituency_rule().at;
+    determine(tally, |trace| {
+        if let Some(repeat_voting) = edition.constituency_repeat_voting()
+            && let Some(leaders) = tied_leaders(tally, citation, trace)?
+        {
+            if tally.contenders().len() == 2 {
+                trace.add_step(REPEAT_ELECTION_AFTER_TIE.step("repeat-election"));
+                return Ok(Outcome::RepeatElection);
+            }
+            trace.add_step(repeat_voting.step("runoff-of-tied").with("options", leaders.clone()));
+            return Ok(Outcome::Runoff { between: leaders });
+        }
+        elect_by_plurality(tally, 1, citation, trace, replay)
+    })
 }

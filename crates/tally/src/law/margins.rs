@@ -261,7 +261,6 @@ struct RegionalQuestion<'a> {
     groups: Vec<Group>,
     needed: usize,
     all: Group,
-    citation: Citation,
 }
 
 impl<'a> RegionalQuestion<'a> {
@@ -288,14 +287,13 @@ impl<'a> RegionalQuestion<'a> {
                 let empty = || Cow::Owned(Count::empty(tally.votes().len()));
                 found.get(region).map_or_else(empty, Cow::Borrowed)
             };
-            let region_count = u64::try_from(votes.len()).ok()?;
+            let region_count = votes.len() as u64;
             Some(Self {
                 tally,
                 regions: votes.iter().map(|vote| (vote.region.clone(), count(vote.region))).collect(),
                 groups: votes.iter().map(|vote| group(vote.yes, vote.base)).collect(),
                 needed: usize::try_from(threshold.value.least(region_count)?).ok()?,
                 all: group(comparison.part, comparison.whole),
-                citation: referendum::RESULT,
             })
         };
         Some(build())
@@ -329,7 +327,7 @@ impl<'a> RegionalQuestion<'a> {
         Some(Margin {
             ballots,
             change: Change::Regions,
-            citation: self.citation.clone(),
+            citation: referendum::RESULT,
             outcome: reevaluator.outcome(&all, Some(regions))?,
             votes: all.votes,
         })

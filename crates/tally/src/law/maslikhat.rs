@@ -5,19 +5,18 @@
 //! maslikhat can therefore have two contests. If a contest does not specify how its seats are filled, this is inferred
 //! from its number of seats.
 
-use super::base::{base_citation, build_determination, decide_with_base, resolve_base};
+use super::base::{determine, missing_figure_determination, record_base, resolve_base};
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::edition::{MaslikhatLists, MaslikhatSeats, Provision};
-use super::electorate::missing_figure_outcome;
 use super::lists::ListRule;
-use super::plurality::elect_by_plurality;
-use super::replay::Replay;
+use super::plurality::{elect_by_plurality, tie_step};
+use super::replay::{Answer, Replay};
 use super::rounds::{
-    Fallback, FirstRoundRule, PreviousRound, Replacement, SecondRoundRule, call_runoff, first_round, second_round,
+    FirstRoundRule, PreviousRound, Replacement, SecondRoundRule, call_runoff, first_round, second_round,
 };
 use super::{Citation, Edition, Error};
 use crate::election::{Contest, ContestKind, FilledBy, Level};
-use crate::outcome::{Determination, Step};
+use crate::outcome::{Determination, Outcome, Step};
 use crate::rules::majority::{Majority, majority};
 use crate::rules::plurality::plurality;
 use crate::rules::{Base, Method};
@@ -58,11 +57,13 @@ pub(super) fn decide_first_round(
 ) -> Result<Determination, Error> {
     let rule = edition.maslikhat_seats();
     match (rule.value, list_rules(tally.contest, edition)) {
-        (MaslikhatSeats::NotAtHand, _) => decide_with_unknown_rule(tally, &rule.at, replay),
+        (MaslikhatSeats::NotAtHand, _) => {
+            determine(tally, |trace| decide_with_unknown_rule(tally, &rule.at, trace, replay))
+        }
         (_, Some(lists)) => {
             let mut determination = decide_lists(tally, lists, edition, replay)?;
             if rule.value == MaslikhatSeats::ListsInRegions && level.is_none() {
-                determination.flags.push(Step::new(rule.at.clone(), "region-supposed"));
+                determination.flags.push(rule.at.step("region-supposed"));
             }
             Ok(determination)
         }
@@ -70,16 +71,14 @@ pub(super) fn decide_first_round(
             Err(Error::NoLists { contest: tally.contest.id.clone() })
         }
         (MaslikhatSeats::Lists, None) if by != Some(FilledBy::ByElection) => {
-            let mut trace = Trace::default();
-            let outcome = missing_figure_outcome("by", &rule.at, &mut trace);
-            Ok(build_determination(tally, outcome, trace))
+            Ok(missing_figure_determination(tally, "by", &rule.at))
         }
-        (MaslikhatSeats::Lists, None) => {
-            let mut trace = Trace::default();
-            trace.add_flag(Step::new(rule.at.clone(), "filled-as-before"));
+        _ => determine(tally, |trace| {
+            if rule.value == MaslikhatSeats::Lists {
+                trace.add_flag(rule.at.step("filled-as-before"));
+            }
             decide_constituency(tally, edition, trace, replay)
-        }
-        _ => decide_constituency(tally, edition, Trace::default(), replay),
+        }),
     }
 }
 
@@ -101,10 +100,7 @@ fn decide_lists(
         by_registration: true,
         citation: DISTRIBUTION,
     };
-    let base_provision = base_citation(edition, lists.bar.at.clone());
-    decide_with_base(tally, edition.base().value, &base_provision, replay, |base, trace, replay| {
-        rule.distribute(tally, base, trace, replay)
-    })
+    rule.decide(tally, edition, replay)
 }
 
 /// Decides a constituency by plurality. If there is a tie among more than two candidates, the edition may require a
@@ -112,25 +108,19 @@ fn decide_lists(
 fn decide_constituency(
     tally: &ConstituencyCount,
     edition: &Edition,
-    mut trace: Trace,
+    trace: &mut Trace,
     replay: &mut Replay,
-) -> Result<Determination, Error> {
+) -> Answer<Outcome> {
     let (seats, citation) = (tally.constituency.seats.unwrap_or(1), &edition.maslikhat_seats().at);
     let (contenders, repeat_voting) = (tally.contenders(), edition.maslikhat_repeat_voting());
     let tie = plurality(tally.votes(), &contenders, seats).tie;
-    let outcome = match tie.filter(|tie| repeat_voting.value && seats == 1 && contenders.len() > 2 && tie.votes > 0) {
+    match tie.filter(|tie| repeat_voting.value && seats == 1 && contenders.len() > 2 && tie.votes > 0) {
         Some(tie) => {
-            trace.add_step(
-                Step::new(citation.clone(), "equal-votes-for-seats")
-                    .with("options", tally.ids(&tie.among))
-                    .with("votes", tie.votes)
-                    .with("choose", 1),
-            );
-            call_runoff(tally, &contenders, &repeat_voting.at, &mut trace, replay)?
+            trace.add_step(tie_step(tally, &tie, citation, "equal-votes-for-seats"));
+            call_runoff(tally, &contenders, &repeat_voting.at, trace, replay)
         }
-        None => elect_by_plurality(tally, seats, citation, &mut trace, replay)?,
-    };
-    Ok(build_determination(tally, outcome, trace))
+        None => elect_by_plurality(tally, seats, citation, trace, replay),
+    }
 }
 
 /// Decides the second round by plurality. It follows a tie (Art. 109-1) or, before 2004, a missed majority.
@@ -160,38 +150,23 @@ pub(super) fn decide_second_round(
 fn decide_with_unknown_rule(
     tally: &ConstituencyCount,
     rule: &Citation,
+    trace: &mut Trace,
     replay: &mut Replay,
-) -> Result<Determination, Error> {
-    let mut trace = Trace::default();
-    let contenders = tally.contenders();
-    let majority_rule = FirstRoundRule {
-        threshold: Threshold::MAJORITY,
-        citation: rule.clone(),
-        fallback: Fallback::Runoff,
-        postponement: None,
-    };
-    if let Ok(resolved) = resolve_base(tally, Base::Ballots, rule)?
-        && let Majority::Elected { .. } = majority(tally.votes(), &contenders, resolved.base, Threshold::MAJORITY)
-    {
-        trace.add_step(resolved.step);
-        let outcome = first_round(tally, resolved.base, &majority_rule, &mut trace, replay)?;
-        return Ok(build_determination(tally, outcome, trace));
-    }
-    trace.add_step(Step::new(rule.clone(), "rule-not-at-hand"));
-    let outcome = match replay.choose_reading(tally, &mut trace, rule, &["most-votes", "more-than-half"])? {
-        Err(unresolved) => unresolved,
-        Ok(reading) if reading == "most-votes" => {
-            elect_by_plurality(tally, tally.constituency.seats.unwrap_or(1), rule, &mut trace, replay)?
+) -> Answer<Outcome> {
+    let has_majority = resolve_base(tally, Base::Ballots, rule)?.is_ok_and(|resolved| {
+        matches!(
+            majority(tally.votes(), &tally.contenders(), resolved.base, Threshold::MAJORITY),
+            Majority::Elected { .. }
+        )
+    });
+    if !has_majority {
+        trace.add_step(rule.step("rule-not-at-hand"));
+        if replay.choose_reading(tally, trace, rule, &["most-votes", "more-than-half"])? == "most-votes" {
+            return elect_by_plurality(tally, tally.constituency.seats.unwrap_or(1), rule, trace, replay);
         }
-        Ok(_) => match resolve_base(tally, Base::Ballots, rule)? {
-            Ok(resolved) => {
-                trace.add_step(resolved.step);
-                first_round(tally, resolved.base, &majority_rule, &mut trace, replay)?
-            }
-            Err(account) => missing_figure_outcome(account.name(), rule, &mut trace),
-        },
-    };
-    Ok(build_determination(tally, outcome, trace))
+    }
+    let base = record_base(tally, Base::Ballots, rule, trace)?;
+    first_round(tally, base, &FirstRoundRule::majority(rule), trace, replay)
 }
 
 /// Flags an election in a region, a city of republican significance or the capital that has constituencies but no party
@@ -200,6 +175,6 @@ pub(super) fn flag_without_lists(contests: &[Contest], edition: &Edition, index:
     let rule = edition.maslikhat_seats();
     let is_region = matches!(contests[index].kind, ContestKind::Maslikhat { level: Some(Level::Region), by } if by != Some(FilledBy::ByElection));
     if is_region && rule.value == MaslikhatSeats::ListsInRegions && !contests.iter().any(uses_lists) {
-        flags.push(Step::new(rule.at.clone(), "lists-not-in-election"));
+        flags.push(rule.at.step("lists-not-in-election"));
     }
 }

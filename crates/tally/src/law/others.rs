@@ -9,9 +9,7 @@ pub(super) fn record_steps(tally: &ConstituencyCount, determination: &mut Determ
     let is_preamble = |step: &Step| step.key.starts_with("base-") || step.key.starts_with("quorum-");
     let Some(position) = determination.steps.iter().position(|step| !is_preamble(step)) else { return };
     let citation = determination.steps[position].citation.clone();
-    let step = |key, option| {
-        Step::new(citation.clone(), key).with("option", tally.id(option)).with("votes", tally.votes_for(option))
-    };
+    let step = |key, option| citation.step(key).with("option", tally.id(option)).with("votes", tally.votes_for(option));
     determination.steps.splice(position..position, tally.others().map(|option| step("others-counted", option)));
 
     let (Outcome::Elected { elected: ahead } | Outcome::Runoff { between: ahead }) = &determination.outcome else {

@@ -1,11 +1,11 @@
 //! Elections decided by plurality.
 
 use super::constituency_count::{ConstituencyCount, Trace};
-use super::replay::Replay;
+use super::replay::{Answer, Replay};
 use super::rounds::flag_against_all;
 use super::{Citation, Error};
 use crate::outcome::{Outcome, QuestionKind, Step};
-use crate::rules::plurality::plurality;
+use crate::rules::plurality::{Tie, plurality};
 use crate::text::Id;
 
 /// Reports the options with the most votes in a contest that has no rule.
@@ -15,11 +15,9 @@ pub(super) fn report_leaders(tally: &ConstituencyCount, citation: &Citation, tra
     let leading: Vec<usize> =
         contenders.into_iter().filter(|&option| max_votes > 0 && tally.votes_for(option) == max_votes).collect();
     for &option in &leading {
-        trace.add_step(
-            Step::new(citation.clone(), "most-votes").with("option", tally.id(option)).with("votes", max_votes),
-        );
+        trace.add_step(citation.step("most-votes").with("option", tally.id(option)).with("votes", max_votes));
     }
-    trace.add_step(Step::new(citation.clone(), "no-rule"));
+    trace.add_step(citation.step("no-rule"));
     Outcome::Leads { leading: tally.ids(&leading) }
 }
 
@@ -32,15 +30,14 @@ pub(super) fn tied_leaders(
 ) -> Result<Option<Vec<Id>>, Error> {
     let has_votes = tally.votes_cast()? > 0;
     let Some(tie) = plurality(tally.votes(), &tally.contenders(), 1).tie.filter(|_| has_votes) else { return Ok(None) };
-    let leaders = tally.ids(&tie.among);
     flag_against_all(tally, tie.among[0], citation, trace);
-    trace.add_step(
-        Step::new(citation.clone(), "equal-votes-for-seats")
-            .with("options", leaders.clone())
-            .with("votes", tie.votes)
-            .with("choose", 1),
-    );
-    Ok(Some(leaders))
+    trace.add_step(tie_step(tally, &tie, citation, "equal-votes-for-seats"));
+    Ok(Some(tally.ids(&tie.among)))
+}
+
+/// Creates the step that records a tie between candidates.
+pub(super) fn tie_step(tally: &ConstituencyCount, tie: &Tie, citation: &Citation, key: &str) -> Step {
+    citation.step(key).with("options", tally.ids(&tie.among)).with("votes", tie.votes).with("choose", tie.choose as u64)
 }
 
 /// Elects the `seats` contenders with the most votes. A tie for the last seat needs a recorded decision.
@@ -50,18 +47,18 @@ pub(super) fn elect_by_plurality(
     citation: &Citation,
     trace: &mut Trace,
     replay: &mut Replay,
-) -> Result<Outcome, Error> {
+) -> Answer<Outcome> {
     if tally.votes_cast()? == 0 {
-        trace.add_step(Step::new(citation.clone(), "nobody-took-part"));
+        trace.add_step(citation.step("nobody-took-part"));
         return Ok(Outcome::NotElected);
     }
     let contenders = tally.contenders();
     if let [only] = contenders[..] {
-        trace.add_flag(Step::new(citation.clone(), "one-candidate").with("option", tally.id(only)));
+        trace.add_flag(citation.step("one-candidate").with("option", tally.id(only)));
     }
     let result = plurality(tally.votes(), &contenders, seats);
     for (place, &option) in (1_u64..).zip(&result.elected) {
-        let step = Step::new(citation.clone(), "most-votes-elected").with("option", tally.id(option));
+        let step = citation.step("most-votes-elected").with("option", tally.id(option));
         trace.add_step(step.with("votes", tally.votes_for(option)).with("place", place));
     }
     let leader = result.elected.first().or_else(|| result.tie.as_ref()?.among.first());
@@ -70,23 +67,12 @@ pub(super) fn elect_by_plurality(
     }
     let mut elected = result.elected;
     if let Some(tie) = result.tie {
-        let choose = u64::try_from(tie.choose).map_err(|_| tally.overflow_error())?;
-        trace.add_step(
-            Step::new(citation.clone(), "equal-votes-for-seats")
-                .with("options", tally.ids(&tie.among))
-                .with("votes", tie.votes)
-                .with("choose", choose),
-        );
-        match replay.choose(tally, trace, citation, QuestionKind::Winner, (&tie.among, tie.choose))? {
-            Ok(chosen) => elected.extend(chosen),
-            Err(unresolved) => return Ok(unresolved),
-        }
+        trace.add_step(tie_step(tally, &tie, citation, "equal-votes-for-seats"));
+        elected.extend(replay.choose(tally, trace, citation, QuestionKind::Winner, (&tie.among, tie.choose))?);
     }
-    let elected_count = u64::try_from(elected.len()).map_err(|_| tally.overflow_error())?;
+    let elected_count = elected.len() as u64;
     if elected_count < seats {
-        trace.add_flag(
-            Step::new(citation.clone(), "seats-left-empty").with("seats", seats).with("elected", elected_count),
-        );
+        trace.add_flag(citation.step("seats-left-empty").with("seats", seats).with("elected", elected_count));
     }
     Ok(Outcome::Elected { elected: tally.ids(&elected) })
 }

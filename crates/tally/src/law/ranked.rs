@@ -1,9 +1,8 @@
 //! Ranked contests: their rounds, recorded lots, and the paths that a record stores instead of full rankings.
 
-use super::base::build_determination;
+use super::base::{build_determination, missing_figure_determination};
 use super::constituency_count::{ConstituencyCount, Trace};
-use super::electorate::missing_figure_outcome;
-use super::replay::Replay;
+use super::replay::{Replay, Stop};
 use super::{Citation, Error};
 use crate::count::{Account, ContestSums, Rankings};
 use crate::election::{Election, Role};
@@ -62,8 +61,7 @@ pub(super) fn decide(
     )?;
     let mut trace = Trace::default();
     let Some(paths) = tally.paths.or((tally.count.stations == 0).then_some(&[])) else {
-        let outcome = missing_figure_outcome("preferences", &Citation::custom(), &mut trace);
-        return Ok(build_determination(tally, outcome, trace));
+        return Ok(missing_figure_determination(tally, "preferences", &Citation::custom()));
     };
     let (counted, lots) = count(tally, (method, ties), paths, replay)?;
     if counted.paths != paths || !paths_match_stations(tally, paths) {
@@ -83,9 +81,13 @@ fn count(
 ) -> Result<(Counted, Vec<Step>), Error> {
     let roles: Vec<Role> = tally.constituency.options.iter().map(|option| option.role).collect();
     let (mut lots, mut lot_error) = (Trace::default(), None);
-    let lot = |tie: &Tie| {
-        let answer = replay.choose(tally, &mut lots, &Citation::custom(), tie.kind, (&tie.among, 1));
-        answer.map_err(|error| lot_error = Some(error)).ok()?.ok()?.pop()
+    let lot = |tie: &Tie| match replay.choose(tally, &mut lots, &Citation::custom(), tie.kind, (&tie.among, 1)) {
+        Ok(mut chosen) => chosen.pop(),
+        Err(Stop::Outcome(_)) => None,
+        Err(Stop::Error(error)) => {
+            lot_error = Some(error);
+            None
+        }
     };
     let counted = ranked::count(method, ties, &roles, ballots, lot).map_err(|_| tally.overflow_error())?;
     lot_error.map_or(Ok((counted, lots.steps)), Err)
@@ -109,7 +111,7 @@ fn record_steps(
     lots: Vec<Step>,
     trace: &mut Trace,
 ) -> Result<Outcome, Error> {
-    let step = |key| Step::new(Citation::custom(), key);
+    let step = |key| Citation::custom().step(key);
     let (valid, seats) = (tally.votes_cast()?, method.seats());
     let Some(first) = counted.rounds.first().filter(|_| valid > 0) else {
         trace.add_step(step("nobody-took-part"));

@@ -1,14 +1,16 @@
 //! Republican referendums. Each question is a separate contest.
 
+use std::borrow::Cow;
+
 use super::annulment::decide_quorum;
 use super::base::{ballots_in_boxes, decide_with_base};
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::electorate::{eligible_voters, missing_figure_outcome};
-use super::replay::Replay;
+use super::replay::{Answer, Replay};
 use super::{Citation, Edition, Error};
 use crate::count::{ContestSums, Count};
 use crate::election::{AnnouncedRegions, Region, Role};
-use crate::outcome::{Determination, Outcome, Step, Value};
+use crate::outcome::{Determination, Outcome, Value};
 use crate::rules::Base;
 use crate::rules::quorum::quorum;
 use crate::share::Threshold;
@@ -41,14 +43,8 @@ pub(super) fn decide(
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
     decide_with_base(tally, Base::Ballots, &RESULT, replay, |took_part, trace, replay| {
-        let entitled = match eligible_voters(tally, &QUORUM_AND_MAJORITY, trace) {
-            Ok(entitled) => entitled,
-            Err(unresolved) => return Ok(unresolved),
-        };
-        match decide_quorum(tally, (took_part, entitled), Threshold::MAJORITY, &QUORUM_AND_MAJORITY, trace, replay)? {
-            Ok(true) => {}
-            other => return Ok(other.err().unwrap_or(Outcome::NotValid)),
-        }
+        let entitled = eligible_voters(tally, None, &QUORUM_AND_MAJORITY, trace)?;
+        decide_quorum(tally, (took_part, entitled), Threshold::MAJORITY, &QUORUM_AND_MAJORITY, trace, replay)?;
         if !check_adoption(tally, took_part, Threshold::MAJORITY, &QUORUM_AND_MAJORITY, trace) {
             return Ok(Outcome::NotAdopted);
         }
@@ -61,19 +57,19 @@ pub(super) fn decide(
     })
 }
 
-/// Returns `true` if the quorum of eligible voters is reached, and records the step.
+/// Checks the quorum of eligible voters and records the step. Stops the decision if the quorum is missed.
 pub(super) fn check_quorum(
     took_part: u64,
     entitled: u64,
     threshold: Threshold,
     citation: &Citation,
     trace: &mut Trace,
-) -> bool {
-    let comparison = quorum(took_part, entitled, threshold);
-    let key = if comparison.met { "quorum-reached" } else { "quorum-missed" };
-    let step = Step::new(citation.clone(), key).with("took_part", took_part).with("entitled", entitled);
+) -> Answer<()> {
+    let met = quorum(took_part, entitled, threshold).met;
+    let key = if met { "quorum-reached" } else { "quorum-missed" };
+    let step = citation.step(key).with("took_part", took_part).with("entitled", entitled);
     trace.add_step(step.comparing(took_part, entitled, threshold));
-    comparison.met
+    if met { Ok(()) } else { Err(Outcome::NotValid.into()) }
 }
 
 /// Returns `true` if the votes in favour meet the threshold, and records the step.
@@ -84,11 +80,10 @@ pub(super) fn check_adoption(
     citation: &Citation,
     trace: &mut Trace,
 ) -> bool {
-    let yes = tally.with_role(Role::Yes).map(|option| tally.votes_for(option)).sum();
+    let yes = tally.votes_with_role(Role::Yes);
     let met = threshold.is_met(yes, base);
     let key = if met { "question-adopted" } else { "question-not-adopted" };
-    trace
-        .add_step(Step::new(citation.clone(), key).with("yes", yes).with("base", base).comparing(yes, base, threshold));
+    trace.add_step(citation.step(key).with("yes", yes).with("base", base).comparing(yes, base, threshold));
     met
 }
 
@@ -99,7 +94,7 @@ fn decide_by_regions(
     threshold: Threshold,
     trace: &mut Trace,
     replay: &mut Replay,
-) -> Result<Outcome, Error> {
+) -> Answer<Outcome> {
     let counts = region_counts(tally, regions.sums, regions.listed)?;
     let counted = counts.as_deref().map(|counts| check_counted_regions(counts, threshold, trace));
     let met =
@@ -111,11 +106,9 @@ fn decide_by_regions(
         amends
     } else {
         // The outcome depends on whether the question amends the Constitution, which the files do not specify.
-        trace.add_step(Step::new(RESULT, "regions-decide-amendment"));
-        match replay.choose_reading(tally, trace, &RESULT, &["constitutional-amendment", "other-question"])? {
-            Err(unresolved) => return Ok(unresolved),
-            Ok(reading) => reading == "constitutional-amendment",
-        }
+        trace.add_step(RESULT.step("regions-decide-amendment"));
+        replay.choose_reading(tally, trace, &RESULT, &["constitutional-amendment", "other-question"])?
+            == "constitutional-amendment"
     };
     match met {
         _ if !amends => Ok(Outcome::Adopted),
@@ -130,9 +123,9 @@ fn check_announced_regions(announced: &AnnouncedRegions, threshold: Threshold, t
     let AnnouncedRegions { with_majority, of, source } = announced;
     let key = if threshold.is_met(*with_majority, *of) { "regions-announced" } else { "regions-announced-missed" };
     let source = Value::Text(source.get(Language::English).to_owned());
-    let step = Step::new(RESULT, key).with("regions", *with_majority).with("of", *of).with("source", source.clone());
+    let step = RESULT.step(key).with("regions", *with_majority).with("of", *of).with("source", source.clone());
     trace.add_step(step.comparing(*with_majority, *of, threshold));
-    trace.add_flag(Step::new(RESULT, "regions-not-counted").with("source", source));
+    trace.add_flag(RESULT.step("regions-not-counted").with("source", source));
     threshold.is_met(*with_majority, *of)
 }
 
@@ -142,14 +135,14 @@ fn check_counted_regions(counts: &[RegionVote], threshold: Threshold, trace: &mu
     for &RegionVote { region, yes, base } in counts {
         let met = Threshold::MAJORITY.is_met(yes, base);
         let key = if met { "region-majority" } else { "region-no-majority" };
-        let step = Step::new(RESULT, key).with("region", Value::Text(region.to_string()));
+        let step = RESULT.step(key).with("region", Value::Text(region.to_string()));
         trace.add_step(step.with("yes", yes).with("base", base).comparing(yes, base, Threshold::MAJORITY));
         with_majority += u64::from(met);
         total += 1;
     }
     let met = threshold.is_met(with_majority, total);
     let key = if met { "regions-reached" } else { "regions-missed" };
-    let step = Step::new(RESULT, key).with("regions", with_majority).with("of", total);
+    let step = RESULT.step(key).with("regions", with_majority).with("of", total);
     trace.add_step(step.comparing(with_majority, total, threshold));
     met
 }
@@ -183,16 +176,9 @@ pub(super) fn region_counts<'a>(
     for region in names {
         let empty = Count::empty(tally.votes().len());
         let count = found.get(region).unwrap_or(&empty);
-        let part = ConstituencyCount {
-            settings: tally.settings,
-            paths: None,
-            contest: tally.contest,
-            constituency: tally.constituency,
-            count: std::borrow::Cow::Borrowed(count),
-        };
+        let part = ConstituencyCount { count: Cow::Borrowed(count), paths: None, ..*tally };
         let Some(base) = ballots_in_boxes(&part, &RESULT)? else { return Ok(None) };
-        let yes = part.with_role(Role::Yes).map(|option| part.votes_for(option)).sum();
-        counts.push(RegionVote { region, yes, base });
+        counts.push(RegionVote { region, yes: part.votes_with_role(Role::Yes), base });
     }
     Ok(Some(counts))
 }

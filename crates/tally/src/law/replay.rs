@@ -6,9 +6,37 @@ use super::{Citation, Error};
 use crate::outcome::{DecisionKind, Outcome, Question, QuestionKind, RecordedDecision, Step, Value};
 use crate::text::Id;
 
-/// The answer to a question, or an unresolved outcome if no decision answers it. The outer error is a decision that
-/// does not match the question.
-pub(super) type Answer<T> = Result<Result<T, Outcome>, Error>;
+/// The result of a part of a rule, unless that part ends the decision.
+pub(super) type Answer<T> = Result<T, Stop>;
+
+/// The reason why the rest of a rule is not applied.
+pub(super) enum Stop {
+    /// The outcome is already known: a question is open, a figure is missing, or a quorum is missed.
+    Outcome(Outcome),
+    /// The inputs are inconsistent.
+    Error(Error),
+}
+
+impl Stop {
+    pub(super) fn into_outcome(self) -> Result<Outcome, Error> {
+        match self {
+            Self::Outcome(outcome) => Ok(outcome),
+            Self::Error(error) => Err(error),
+        }
+    }
+}
+
+impl From<Outcome> for Stop {
+    fn from(outcome: Outcome) -> Self {
+        Self::Outcome(outcome)
+    }
+}
+
+impl From<Error> for Stop {
+    fn from(error: Error) -> Self {
+        Self::Error(error)
+    }
+}
 
 /// The decisions recorded for one constituency, and which of them have been used.
 #[derive(Default)]
@@ -28,8 +56,8 @@ impl<'a> Replay<'a> {
         Self { decisions, used }
     }
 
-    /// Returns the indices of the options chosen by the recorded decision, or an unresolved outcome if there is no
-    /// decision.
+    /// Returns the indices of the options chosen by the recorded decision, or stops with the open question if there
+    /// is no decision.
     pub(super) fn choose(
         &mut self,
         tally: &ConstituencyCount,
@@ -38,10 +66,9 @@ impl<'a> Replay<'a> {
         kind: QuestionKind,
         (among, choose): (&[usize], usize),
     ) -> Answer<Vec<usize>> {
-        let choose = u64::try_from(choose).map_err(|_| tally.overflow_error())?;
-        let question = Question { kind, among: tally.ids(among), choose };
+        let question = Question { kind, among: tally.ids(among), choose: choose as u64 };
         let chosen = self.choose_by_id(tally, trace, citation, question)?;
-        Ok(chosen.map(|chosen| chosen.iter().filter_map(|id| tally.index_of(id)).collect()))
+        Ok(chosen.iter().filter_map(|id| tally.index_of(id)).collect())
     }
 
     /// Like [`Self::choose`], but for options that need not be on the ballot paper. The chosen options are in the order
@@ -53,16 +80,14 @@ impl<'a> Replay<'a> {
         citation: &Citation,
         question: Question,
     ) -> Answer<Vec<Id>> {
-        let Some(decision) = self.take_decision(tally, &question)? else {
-            return Ok(Err(Outcome::Unresolved { question }));
-        };
+        let decision = self.take_decision(tally, &question)?;
         let chosen: Vec<Id> = question.among.into_iter().filter(|id| decision.chosen.contains(id)).collect();
         let key = match decision.by {
             DecisionKind::Lot => "decided-by-lot",
             DecisionKind::Ruling => "decided-by-ruling",
         };
         trace.add_step(decision_step(citation, key, decision).with("chosen", chosen.clone()));
-        Ok(Ok(chosen))
+        Ok(chosen)
     }
 
     /// Returns the interpretation of the law that a recorded ruling chose from `readings`.
@@ -75,45 +100,38 @@ impl<'a> Replay<'a> {
     ) -> Answer<String> {
         let among = readings.iter().filter_map(|reading| Id::new(*reading).ok()).collect();
         let question = Question { kind: QuestionKind::Reading, among, choose: 1 };
-        let Some(decision) = self.take_decision(tally, &question)? else {
-            return Ok(Err(Outcome::Unresolved { question }));
-        };
+        let decision = self.take_decision(tally, &question)?;
         let reading = decision.chosen.iter().map(Id::as_str).collect::<String>();
         let word = Value::Word(format!("reading-{reading}"));
         trace.add_step(decision_step(citation, "reading-chosen", decision).with("reading", word));
-        Ok(Ok(reading))
+        Ok(reading)
     }
 
-    fn take_decision(
-        &mut self,
-        tally: &ConstituencyCount,
-        question: &Question,
-    ) -> Result<Option<&'a RecordedDecision>, Error> {
+    fn take_decision(&mut self, tally: &ConstituencyCount, question: &Question) -> Answer<&'a RecordedDecision> {
         let is_applicable = |&index: &usize| !self.used[index] && self.decisions[index].question == question.kind;
-        let Some(index) = (0..self.decisions.len()).find(is_applicable) else { return Ok(None) };
+        let Some(index) = (0..self.decisions.len()).find(is_applicable) else {
+            return Err(Outcome::Unresolved { question: question.clone() }.into());
+        };
         let decision = self.decisions[index];
-        if question.kind == QuestionKind::Reading && decision.by == DecisionKind::Lot {
-            return Err(Error::ReadingByLot {
-                contest: tally.contest.id.clone(),
-                constituency: tally.constituency.id.clone(),
-            });
-        }
         let (contest, constituency) = (tally.contest.id.clone(), tally.constituency.id.clone());
+        if question.kind == QuestionKind::Reading && decision.by == DecisionKind::Lot {
+            return Err(Error::ReadingByLot { contest, constituency }.into());
+        }
         if sorted(&decision.among) != sorted(&question.among) {
             let (expected, found) = (question.among.clone(), decision.among.clone());
-            return Err(Error::DecisionAmong { contest, constituency, expected, found });
+            return Err(Error::DecisionAmong { contest, constituency, expected, found }.into());
         }
         let mut chosen = sorted(&decision.chosen);
         chosen.dedup();
         let is_valid = chosen.len() == decision.chosen.len()
-            && u64::try_from(chosen.len()).is_ok_and(|len| len == question.choose)
+            && chosen.len() as u64 == question.choose
             && chosen.iter().all(|id| question.among.contains(id));
         if !is_valid {
             let (among, found) = (question.among.clone(), decision.chosen.clone());
-            return Err(Error::DecisionChoice { contest, constituency, choose: question.choose, among, found });
+            return Err(Error::DecisionChoice { contest, constituency, choose: question.choose, among, found }.into());
         }
         self.used[index] = true;
-        Ok(Some(decision))
+        Ok(decision)
     }
 
     /// Returns an error if any decision is unused, so that it cannot appear to have affected the outcome.
@@ -127,7 +145,7 @@ impl<'a> Replay<'a> {
 
 /// Creates the step that applies `decision`, with its date if it has one.
 fn decision_step(citation: &Citation, key: &str, decision: &RecordedDecision) -> Step {
-    let step = Step::new(citation.clone(), key);
+    let step = citation.step(key);
     match decision.date {
         Some(date) => step.with("date", date),
         None => step,

@@ -3,17 +3,17 @@
 
 use std::cmp::Reverse;
 
-use super::base::{base_citation, build_determination, decide_with_base, resolve_base};
+use super::base::{base_citation, decide_with_edition_base, determine, record_base};
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::edition::{Provision, SecondRoundTie};
-use super::electorate::missing_figure_outcome;
+use super::plurality::tie_step;
 use super::replay::{Answer, Replay};
 use super::{Citation, Edition, Error};
 use crate::election::Role;
-use crate::outcome::{Determination, Outcome, Question, QuestionKind, Step};
+use crate::outcome::{Determination, Outcome, Question, QuestionKind};
 use crate::rules::Base;
 use crate::rules::majority::{Majority, Pair, majority, runoff_pair};
-use crate::rules::plurality::{Tie, plurality};
+use crate::rules::plurality::plurality;
 use crate::share::Threshold;
 use crate::sort::CompactSort;
 use crate::text::Id;
@@ -32,6 +32,18 @@ pub(super) struct FirstRoundRule {
     pub(super) fallback: Fallback,
     /// The provision that postpones an election with one candidate, or `None` if no available text has one.
     pub(super) postponement: Option<Citation>,
+}
+
+impl FirstRoundRule {
+    /// Creates the rule that a majority elects, and that a second round follows otherwise.
+    pub(super) fn majority(citation: &Citation) -> Self {
+        Self {
+            threshold: Threshold::MAJORITY,
+            citation: citation.clone(),
+            fallback: Fallback::Runoff,
+            postponement: None,
+        }
+    }
 }
 
 /// The procedure after a first round in which nobody is elected.
@@ -54,8 +66,7 @@ pub(super) fn decide_majority_round(
     rule: &FirstRoundRule,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
-    let base_provision = base_citation(edition, rule.citation.clone());
-    decide_with_base(tally, edition.base().value, &base_provision, replay, |base, trace, replay| {
+    decide_with_edition_base(tally, edition, &rule.citation, replay, |base, trace, replay| {
         first_round(tally, base, rule, trace, replay)
     })
 }
@@ -67,22 +78,22 @@ pub(super) fn first_round(
     rule: &FirstRoundRule,
     trace: &mut Trace,
     replay: &mut Replay,
-) -> Result<Outcome, Error> {
+) -> Answer<Outcome> {
     let contenders = tally.contenders();
     if base == 0 {
-        trace.add_step(Step::new(rule.citation.clone(), "nobody-took-part"));
+        trace.add_step(rule.citation.step("nobody-took-part"));
         return Ok(Outcome::NotElected);
     }
     if let [only] = contenders[..] {
         let flag = match &rule.postponement {
-            Some(citation) => Step::new(citation.clone(), "one-candidate-against-law-on-elections"),
-            None => Step::new(rule.citation.clone(), "one-candidate"),
+            Some(citation) => citation.step("one-candidate-against-law-on-elections"),
+            None => rule.citation.step("one-candidate"),
         };
         trace.add_flag(flag.with("option", tally.id(only)));
     }
     let share_step = |key, option: usize| {
         let votes = tally.votes_for(option);
-        Step::new(rule.citation.clone(), key).with("option", tally.id(option)).with("votes", votes).comparing(
+        rule.citation.step(key).with("option", tally.id(option)).with("votes", votes).comparing(
             votes,
             base,
             rule.threshold,
@@ -99,7 +110,8 @@ pub(super) fn first_round(
             for &option in &tie.among {
                 trace.add_step(share_step("majority-reached", option));
             }
-            resolve_tied_winner(tally, &tie.among, &rule.citation, trace, replay)
+            trace.add_step(tie_step(tally, &tie, &rule.citation, "equal-votes-for-seats"));
+            choose_winner(tally, &tie.among, &rule.citation, trace, replay)
         }
         Majority::Missed { leader, .. } => {
             trace.add_step(share_step("majority-missed", leader));
@@ -116,18 +128,18 @@ fn decide_without_majority(
     rule: &FirstRoundRule,
     trace: &mut Trace,
     replay: &mut Replay,
-) -> Result<Outcome, Error> {
+) -> Answer<Outcome> {
     match &rule.fallback {
         Fallback::NoRunoff => {
-            trace.add_step(Step::new(rule.citation.clone(), "no-second-round"));
+            trace.add_step(rule.citation.step("no-second-round"));
             return Ok(Outcome::NotElected);
         }
         Fallback::RunoffUnlessTwo(citation) if contenders.len() == 2 => {
-            trace.add_step(Step::new(citation.clone(), "repeat-election"));
+            trace.add_step(citation.step("repeat-election"));
             return Ok(Outcome::RepeatElection);
         }
         Fallback::RunoffWithConflict(citation) if contenders.len() == 2 => {
-            trace.add_flag(Step::new(citation.clone(), "two-candidates-conflict"));
+            trace.add_flag(citation.step("two-candidates-conflict"));
         }
         Fallback::Runoff | Fallback::RunoffWithConflict(_) | Fallback::RunoffUnlessTwo(_) => {}
     }
@@ -141,48 +153,29 @@ pub(super) fn call_runoff(
     citation: &Citation,
     trace: &mut Trace,
     replay: &mut Replay,
-) -> Result<Outcome, Error> {
+) -> Answer<Outcome> {
     let pair = match runoff_pair(tally.votes(), contenders) {
         Pair::Found(pair) => pair.to_vec(),
         Pair::TooFew(_) => {
-            trace.add_step(Step::new(citation.clone(), "no-pair"));
+            trace.add_step(citation.step("no-pair"));
             return Ok(Outcome::NotElected);
         }
-        Pair::Tied { certain, tie } => match complete_pair(tally, certain, &tie, citation, trace, replay)? {
-            Ok(pair) => pair,
-            Err(unresolved) => return Ok(unresolved),
-        },
+        Pair::Tied { certain, tie } => {
+            trace.add_step(tie_step(tally, &tie, citation, "runoff-pair-tied"));
+            let chosen = replay.choose(tally, trace, citation, QuestionKind::RunoffPair, (&tie.among, tie.choose))?;
+            certain.into_iter().chain(chosen).collect()
+        }
     };
     let [first, second] = pair[..] else { return Ok(Outcome::NotElected) };
     trace.add_step(
-        Step::new(citation.clone(), "runoff-pair")
+        citation
+            .step("runoff-pair")
             .with("first", tally.id(first))
             .with("first_votes", tally.votes_for(first))
             .with("second", tally.id(second))
             .with("second_votes", tally.votes_for(second)),
     );
     Ok(Outcome::Runoff { between: tally.ids(&pair) })
-}
-
-/// Resolves a tie for a place in the runoff with a recorded decision.
-fn complete_pair(
-    tally: &ConstituencyCount,
-    certain: Option<usize>,
-    tie: &Tie,
-    citation: &Citation,
-    trace: &mut Trace,
-    replay: &mut Replay,
-) -> Answer<Vec<usize>> {
-    let choose = u64::try_from(tie.choose).map_err(|_| tally.overflow_error())?;
-    trace.add_step(
-        Step::new(citation.clone(), "runoff-pair-tied")
-            .with("options", tally.ids(&tie.among))
-            .with("votes", tie.votes)
-            .with("choose", choose),
-    );
-    let question = (tie.among.as_slice(), tie.choose);
-    let chosen = replay.choose(tally, trace, citation, QuestionKind::RunoffPair, question)?;
-    Ok(chosen.map(|chosen| certain.into_iter().chain(chosen).collect()))
 }
 
 /// The rule for a second round.
@@ -226,7 +219,7 @@ impl SecondRoundRule {
         let replacement = if edition.knows_law_on_elections() {
             Replacement::NextByVotes(repeat_voting)
         } else {
-            let at = base_citation(edition, citation.clone());
+            let at = base_citation(edition, &citation).clone();
             Replacement::Unknown(citation.clone(), Provision { value: edition.base().value, at, source: String::new() })
         };
         Self { citation, replacement, repeat_election }
@@ -250,9 +243,7 @@ pub(super) fn second_round(
     rule: &SecondRoundRule,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
-    let mut trace = Trace::default();
-    let outcome = decide_runoff(tally, previous, rule, None, &mut trace, replay)?;
-    Ok(build_determination(tally, outcome, trace))
+    determine(tally, |trace| decide_runoff(tally, previous, rule, None, trace, replay))
 }
 
 /// Decides a second round that is known to be valid. `took_part` is the turnout, if already determined.
@@ -263,25 +254,22 @@ pub(super) fn decide_runoff(
     took_part: Option<u64>,
     trace: &mut Trace,
     replay: &mut Replay,
-) -> Result<Outcome, Error> {
+) -> Answer<Outcome> {
     let Some(previous) = previous else { return decide_among(tally, &tally.contenders(), rule, trace, replay) };
     let between = match &previous.determination.outcome {
         Outcome::Runoff { between } => between,
         Outcome::Unresolved { question } => {
-            trace.add_step(Step::new(rule.citation.clone(), "second-round-waits"));
+            trace.add_step(rule.citation.step("second-round-waits"));
             return Ok(Outcome::Unresolved { question: question.clone() });
         }
         _ => {
             let (contest, constituency) = (tally.contest.id.clone(), tally.constituency.id.clone());
-            return Err(Error::SecondRoundNotCalled { contest, constituency });
+            return Err(Error::SecondRoundNotCalled { contest, constituency }.into());
         }
     };
-    let pair = match pair_after_drop_outs(tally, previous, between, rule, trace, replay)? {
-        Ok(pair) => pair,
-        Err(unresolved) => return Ok(unresolved),
-    };
+    let pair = pair_after_drop_outs(tally, previous, between, rule, trace, replay)?;
     if let (Replacement::NotReplaced(at), [only]) = (&rule.replacement, &pair[..]) {
-        trace.add_step(Step::new(at.clone(), "elected-without-vote").with("option", only.clone()));
+        trace.add_step(at.step("elected-without-vote").with("option", only.clone()));
         return Ok(Outcome::Elected { elected: vec![only.clone()] });
     }
     validate_pair(tally, &pair)?;
@@ -291,11 +279,8 @@ pub(super) fn decide_runoff(
             return decide_sole_candidate(tally, (at, base), took_part, trace, replay);
         }
         // No candidate is left to complete the pair, and the law does not specify what follows.
-        trace.add_step(Step::new(rule.replacement.citation().clone(), "pair-incomplete").with("options", pair));
-        let answer = replay.choose(tally, trace, rule.replacement.citation(), QuestionKind::Winner, (&indices, 1))?;
-        return Ok(
-            answer.map_or_else(|unresolved| unresolved, |chosen| Outcome::Elected { elected: tally.ids(&chosen) })
-        );
+        trace.add_step(rule.replacement.citation().step("pair-incomplete").with("options", pair));
+        return choose_winner(tally, &indices, rule.replacement.citation(), trace, replay);
     }
     decide_among(tally, &indices, rule, trace, replay)
 }
@@ -320,25 +305,10 @@ fn decide_sole_candidate(
     took_part: Option<u64>,
     trace: &mut Trace,
     replay: &mut Replay,
-) -> Result<Outcome, Error> {
-    let took_part = match took_part {
-        Some(took_part) => took_part,
-        None => match resolve_base(tally, base.value, &base.at)? {
-            Ok(resolved) => {
-                trace.add_step(resolved.step);
-                resolved.base
-            }
-            Err(account) => return Ok(missing_figure_outcome(account.name(), &base.at, trace)),
-        },
-    };
-    trace.add_flag(Step::new(SOLE_CANDIDATE, "alone-in-second-round"));
-    let rule = FirstRoundRule {
-        threshold: Threshold::MAJORITY,
-        citation: citation.clone(),
-        fallback: Fallback::Runoff,
-        postponement: None,
-    };
-    first_round(tally, took_part, &rule, trace, replay)
+) -> Answer<Outcome> {
+    let took_part = took_part.map_or_else(|| record_base(tally, base.value, &base.at, trace), Ok)?;
+    trace.add_flag(SOLE_CANDIDATE.step("alone-in-second-round"));
+    first_round(tally, took_part, &FirstRoundRule::majority(citation), trace, replay)
 }
 
 /// Elects the one of two or more `candidates` who has the most votes.
@@ -348,12 +318,12 @@ fn decide_among(
     rule: &SecondRoundRule,
     trace: &mut Trace,
     replay: &mut Replay,
-) -> Result<Outcome, Error> {
+) -> Answer<Outcome> {
     trace.add_step(match *candidates {
-        [first, second] => Step::new(rule.citation.clone(), "second-round-pair")
-            .with("first", tally.id(first))
-            .with("second", tally.id(second)),
-        _ => Step::new(rule.citation.clone(), "second-round-candidates").with("options", tally.ids(candidates)),
+        [first, second] => {
+            rule.citation.step("second-round-pair").with("first", tally.id(first)).with("second", tally.id(second))
+        }
+        _ => rule.citation.step("second-round-candidates").with("options", tally.ids(candidates)),
     });
     let mut ranked = candidates.to_vec();
     ranked.compact_sort_by_key(|&option| Reverse(tally.votes_for(option)));
@@ -361,23 +331,22 @@ fn decide_among(
     if tally.votes_for(winner) == tally.votes_for(other) {
         ranked.retain(|&option| tally.votes_for(option) == tally.votes_for(winner));
         trace.add_step(
-            Step::new(rule.citation.clone(), "second-round-tied")
+            rule.citation
+                .step("second-round-tied")
                 .with("options", tally.ids(&ranked))
                 .with("votes", tally.votes_for(winner)),
         );
         // The law orders a repeat election only if the ballot paper had two candidates.
         if let Some(repeat_election) = rule.repeat_election.as_ref().filter(|_| candidates.len() == 2) {
-            trace.add_step(Step::new(repeat_election.clone(), "repeat-election"));
+            trace.add_step(repeat_election.step("repeat-election"));
             return Ok(Outcome::RepeatElection);
         }
-        trace.add_step(Step::new(rule.citation.clone(), "law-silent"));
-        let answer = replay.choose(tally, trace, &rule.citation, QuestionKind::Winner, (&ranked, 1))?;
-        return Ok(
-            answer.map_or_else(|unresolved| unresolved, |chosen| Outcome::Elected { elected: tally.ids(&chosen) })
-        );
+        trace.add_step(rule.citation.step("law-silent"));
+        return choose_winner(tally, &ranked, &rule.citation, trace, replay);
     }
     trace.add_step(
-        Step::new(rule.citation.clone(), "second-round-elected")
+        rule.citation
+            .step("second-round-elected")
             .with("option", tally.id(winner))
             .with("votes", tally.votes_for(winner))
             .with("other", tally.id(other))
@@ -404,9 +373,10 @@ fn pair_after_drop_outs(
                 contest: tally.contest.id.clone(),
                 constituency: tally.constituency.id.clone(),
                 option: (*option).clone(),
-            });
+            }
+            .into());
         }
-        trace.add_step(Step::new(rule.replacement.citation().clone(), "dropped-out").with("option", (*option).clone()));
+        trace.add_step(rule.replacement.citation().step("dropped-out").with("option", (*option).clone()));
     }
     let is_out = |id: &Id| previous.dropped_out.contains(&id);
     let mut pair: Vec<Id> = between.iter().filter(|id| !is_out(id)).cloned().collect();
@@ -414,38 +384,26 @@ fn pair_after_drop_outs(
         .into_iter()
         .filter(|&option| !between.contains(&first_count.id(option)) && !is_out(&first_count.id(option)))
         .collect();
-    let vacancies = match pair.len() {
-        0 => 2,
-        1 => 1,
-        _ => 0,
-    };
+    let vacancies = 2_u64.saturating_sub(pair.len() as u64);
     let at = rule.replacement.citation();
     match &rule.replacement {
-        Replacement::NotReplaced(_) => return Ok(Ok(pair)),
+        Replacement::NotReplaced(_) => return Ok(pair),
         Replacement::Unknown(..) if vacancies > 0 && !reserves.is_empty() => {
-            trace
-                .add_step(Step::new(at.clone(), "replacement-not-at-hand").with("options", first_count.ids(&reserves)));
-            match replay.choose_reading(tally, trace, at, &["next-by-votes", "nobody-replaces"])? {
-                Err(unresolved) => return Ok(Err(unresolved)),
-                Ok(reading) if reading == "nobody-replaces" => return Ok(Ok(pair)),
-                Ok(_) => {}
+            trace.add_step(at.step("replacement-not-at-hand").with("options", first_count.ids(&reserves)));
+            if replay.choose_reading(tally, trace, at, &["next-by-votes", "nobody-replaces"])? == "nobody-replaces" {
+                return Ok(pair);
             }
         }
         Replacement::Unknown(..) | Replacement::NextByVotes(_) => {}
     }
     let next = plurality(first_count.votes(), &reserves, vacancies);
     pair.extend(first_count.ids(&next.elected));
-    let Some(tie) = next.tie else { return Ok(Ok(pair)) };
-    let choose = u64::try_from(tie.choose).map_err(|_| tally.overflow_error())?;
-    trace.add_step(
-        Step::new(at.clone(), "runoff-pair-tied")
-            .with("options", first_count.ids(&tie.among))
-            .with("votes", tie.votes)
-            .with("choose", choose),
-    );
-    let question = Question { kind: QuestionKind::RunoffPair, among: first_count.ids(&tie.among), choose };
-    let chosen = replay.choose_by_id(tally, trace, at, question)?;
-    Ok(chosen.map(|chosen| pair.into_iter().chain(chosen).collect()))
+    let Some(tie) = next.tie else { return Ok(pair) };
+    trace.add_step(tie_step(first_count, &tie, at, "runoff-pair-tied"));
+    let question =
+        Question { kind: QuestionKind::RunoffPair, among: first_count.ids(&tie.among), choose: tie.choose as u64 };
+    pair.extend(replay.choose_by_id(tally, trace, at, question)?);
+    Ok(pair)
 }
 
 /// Checks that the second round's ballot paper has exactly the candidates in `pair`, in any order.
@@ -461,30 +419,25 @@ fn validate_pair(tally: &ConstituencyCount, pair: &[Id]) -> Result<(), Error> {
     Err(Error::PairDiffers { contest, constituency, expected: pair.to_vec(), found: tally.ids(&tally.contenders()) })
 }
 
-/// Resolves a tie for one seat with a recorded decision.
-fn resolve_tied_winner(
+/// Elects the one of `among` whom a recorded decision chooses.
+fn choose_winner(
     tally: &ConstituencyCount,
     among: &[usize],
     citation: &Citation,
     trace: &mut Trace,
     replay: &mut Replay,
-) -> Result<Outcome, Error> {
-    trace.add_step(
-        Step::new(citation.clone(), "equal-votes-for-seats")
-            .with("options", tally.ids(among))
-            .with("votes", among.first().map_or(0, |&option| tally.votes_for(option)))
-            .with("choose", 1),
-    );
-    let answer = replay.choose(tally, trace, citation, QuestionKind::Winner, (among, 1))?;
-    Ok(answer.map_or_else(|unresolved| unresolved, |chosen| Outcome::Elected { elected: tally.ids(&chosen) }))
+) -> Answer<Outcome> {
+    let chosen = replay.choose(tally, trace, citation, QuestionKind::Winner, (among, 1))?;
+    Ok(Outcome::Elected { elected: tally.ids(&chosen) })
 }
 
 /// Raises a flag if "against all", which is never elected, has more votes than the leader.
 pub(super) fn flag_against_all(tally: &ConstituencyCount, leader: usize, citation: &Citation, trace: &mut Trace) {
-    let against_all: u64 = tally.with_role(Role::AgainstAll).map(|option| tally.votes_for(option)).sum();
+    let against_all = tally.votes_with_role(Role::AgainstAll);
     if against_all > tally.votes_for(leader) {
         trace.add_flag(
-            Step::new(citation.clone(), "against-all-leads")
+            citation
+                .step("against-all-leads")
                 .with("votes", against_all)
                 .with("option", tally.id(leader))
                 .with("option_votes", tally.votes_for(leader)),

@@ -7,17 +7,17 @@
 //! Art. 43(5) can be interpreted as either including or excluding electors whose ballots are invalid. If the quorum
 //! depends on this, a recorded ruling is needed.
 
-use super::base::{ballots_in_boxes, base_citation, decide_with_base};
+use super::base::{ballots_in_boxes, decide_with_edition_base};
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::edition::{LaidDownIn, SenateQuorum};
-use super::electorate::{eligible_voters_with_fallback, missing_figure_outcome};
-use super::replay::{Answer, Replay};
+use super::electorate::{eligible_voters, missing_figure_outcome};
+use super::replay::{Answer, Replay, Stop};
 use super::rounds::{
     Fallback, FirstRoundRule, PreviousRound, SecondRoundRule, decide_runoff, first_round, second_round,
 };
 use super::{Citation, Edition, Error};
 use crate::count::Account;
-use crate::outcome::{Determination, Outcome, Step};
+use crate::outcome::{Determination, Outcome};
 use crate::rules::Base;
 use crate::rules::quorum::quorum;
 use crate::share::Threshold;
@@ -53,12 +53,9 @@ pub(super) fn decide_first_round(
     };
     let postponement = edition.knows_law_on_elections().then_some(POSTPONEMENT);
     let rule = FirstRoundRule { threshold: Threshold::MAJORITY, citation: majority.at.clone(), fallback, postponement };
-    let base_provision = base_citation(edition, majority.at.clone());
-    decide_with_base(tally, edition.base().value, &base_provision, replay, |base, trace, replay| {
-        match check_quorum(tally, None, base, edition, trace, replay)? {
-            Some(outcome) => Ok(outcome),
-            None => first_round(tally, base, &rule, trace, replay),
-        }
+    decide_with_edition_base(tally, edition, &majority.at, replay, |base, trace, replay| {
+        check_quorum(tally, None, base, edition, trace, replay)?;
+        first_round(tally, base, &rule, trace, replay)
     })
 }
 
@@ -77,13 +74,10 @@ pub(super) fn decide_second_round(
     if previous.is_some_and(|previous| !matches!(previous.determination.outcome, Outcome::Runoff { .. })) {
         return second_round(tally, previous, &rule, replay);
     }
-    let base_provision = base_citation(edition, majority.at.clone());
-    decide_with_base(tally, edition.base().value, &base_provision, replay, |base, trace, replay| {
-        trace.add_flag(Step::new(edition.senate_quorum().at.clone(), "second-quorum-reading"));
-        match check_quorum(tally, previous.map(|previous| &previous.tally), base, edition, trace, replay)? {
-            Some(outcome) => Ok(outcome),
-            None => decide_runoff(tally, previous, &rule, Some(base), trace, replay),
-        }
+    decide_with_edition_base(tally, edition, &majority.at, replay, |base, trace, replay| {
+        trace.add_flag(edition.senate_quorum().at.step("second-quorum-reading"));
+        check_quorum(tally, previous.map(|previous| &previous.tally), base, edition, trace, replay)?;
+        decide_runoff(tally, previous, &rule, Some(base), trace, replay)
     })
 }
 
@@ -96,7 +90,7 @@ struct Turnout {
     without_invalid: u64,
 }
 
-/// Checks the quorum. Returns `None` if it is reached, and the final outcome otherwise.
+/// Checks the quorum. Stops the decision unless it is reached.
 fn check_quorum(
     tally: &ConstituencyCount,
     first: Option<&ConstituencyCount>,
@@ -104,26 +98,21 @@ fn check_quorum(
     edition: &Edition,
     trace: &mut Trace,
     replay: &mut Replay,
-) -> Result<Option<Outcome>, Error> {
+) -> Answer<()> {
     let turnout = match edition.base().value {
         Base::Ballots => Turnout { with_invalid: Some(base), without_invalid: base },
         Base::Valid => Turnout { with_invalid: ballots_in_boxes(tally, &SITTING)?, without_invalid: base },
     };
     let present = tally.count.account(Account::Present);
-    let electors = match eligible_voters_with_fallback(tally, first, &edition.senate_quorum().at, trace) {
-        Ok(electors) => electors,
-        Err(unresolved) => return Ok(Some(unresolved)),
+    let electors = eligible_voters(tally, first, &edition.senate_quorum().at, trace)?;
+    let checked = match edition.senate_quorum().value {
+        SenateQuorum::OfElectors => check_electors_quorum(tally, &turnout, (present, electors), edition, trace, replay),
+        SenateQuorum::OfPresent => check_present_quorum(tally, &turnout, (present, electors), trace, replay),
     };
-    let outcome = match edition.senate_quorum().value {
-        SenateQuorum::OfElectors => {
-            check_electors_quorum(tally, &turnout, (present, electors), edition, trace, replay)?
-        }
-        SenateQuorum::OfPresent => check_present_quorum(tally, &turnout, (present, electors), trace, replay)?,
-    };
-    if outcome == Some(Outcome::NotValid) && edition.knows_law_on_elections() {
-        trace.add_step(Step::new(REPEAT_ELECTION, "repeated-within-two-months"));
+    if matches!(checked, Err(Stop::Outcome(Outcome::NotValid))) && edition.knows_law_on_elections() {
+        trace.add_step(REPEAT_ELECTION.step("repeated-within-two-months"));
     }
-    Ok(outcome)
+    checked
 }
 
 /// Checks the quorum of Art. 51(5) of the Constitution, then that of Art. 77 of the law if its text is available.
@@ -134,22 +123,20 @@ fn check_electors_quorum(
     edition: &Edition,
     trace: &mut Trace,
     replay: &mut Replay,
-) -> Result<Option<Outcome>, Error> {
+) -> Answer<()> {
     let requirement =
         QuorumRequirement { total: electors, citation: edition.senate_quorum().at.clone(), keys: ELECTORS_KEYS };
-    let turnout = match requirement.check(tally, turnout, trace, replay)? {
-        Ok(resolved) => resolved,
-        Err(outcome) => {
-            flag_conflict(turnout, present, electors, &outcome, trace);
-            return Ok(Some(outcome));
-        }
-    };
+    let checked = requirement.check(tally, turnout, trace, replay);
+    if let (Err(Stop::Outcome(Outcome::NotValid)), Some(present)) = (&checked, present) {
+        flag_conflict(turnout, present, electors, trace);
+    }
+    let turnout = checked?;
     if !edition.knows_law_on_elections() {
-        return Ok(None);
+        return Ok(());
     }
     let Some(present) = present else {
-        trace.add_flag(Step::new(SITTING, "sitting-not-checked"));
-        return Ok(None);
+        trace.add_flag(SITTING.step("sitting-not-checked"));
+        return Ok(());
     };
     check_sitting(tally, &turnout, present, electors, trace, replay)
 }
@@ -161,7 +148,7 @@ fn check_present_quorum(
     (present, electors): (Option<u64>, u64),
     trace: &mut Trace,
     replay: &mut Replay,
-) -> Result<Option<Outcome>, Error> {
+) -> Answer<()> {
     if let Some(present) = present {
         return check_sitting(tally, turnout, present, electors, trace, replay);
     }
@@ -170,12 +157,12 @@ fn check_present_quorum(
     let min_turnout = turnout.without_invalid;
     let overall = quorum(min_turnout, electors, Threshold::MAJORITY);
     if overall.met {
-        let step = Step::new(SITTING, "quorum-reached").with("took_part", min_turnout).with("entitled", electors);
+        let step = SITTING.step("quorum-reached").with("took_part", min_turnout).with("entitled", electors);
         trace.add_step(step.comparing(min_turnout, electors, Threshold::MAJORITY));
-        trace.add_flag(Step::new(SITTING, "sitting-not-checked"));
-        return Ok(None);
+        trace.add_flag(SITTING.step("sitting-not-checked"));
+        return Ok(());
     }
-    Ok(Some(missing_figure_outcome(Account::Present.name(), &SITTING, trace)))
+    Err(missing_figure_outcome(Account::Present.name(), &SITTING, trace).into())
 }
 
 /// Checks that more than half of the electors were present, and that more than half of those present took part.
@@ -186,16 +173,16 @@ fn check_sitting(
     electors: u64,
     trace: &mut Trace,
     replay: &mut Replay,
-) -> Result<Option<Outcome>, Error> {
+) -> Answer<()> {
     let attendance = quorum(present, electors, Threshold::MAJORITY);
     let key = if attendance.met { "attendance-reached" } else { "attendance-missed" };
-    let step = Step::new(SITTING, key).with("present", present).with("entitled", electors);
+    let step = SITTING.step(key).with("present", present).with("entitled", electors);
     trace.add_step(step.comparing(present, electors, Threshold::MAJORITY));
     if !attendance.met {
-        return Ok(Some(Outcome::NotValid));
+        return Err(Outcome::NotValid.into());
     }
     let requirement = QuorumRequirement { total: present, citation: SITTING, keys: SITTING_KEYS };
-    Ok(requirement.check(tally, turnout, trace, replay)?.err())
+    requirement.check(tally, turnout, trace, replay).map(drop)
 }
 
 /// The step keys of a quorum, and the name of the value that contains its total.
@@ -227,8 +214,8 @@ struct QuorumRequirement {
 }
 
 impl QuorumRequirement {
-    /// Returns the turnout, narrowed by any recorded ruling, if it is more than half of the total. Otherwise returns
-    /// the final outcome.
+    /// Returns the turnout, narrowed by any recorded ruling, if it is more than half of the total. Otherwise stops the
+    /// decision.
     fn check(
         &self,
         tally: &ConstituencyCount,
@@ -238,51 +225,49 @@ impl QuorumRequirement {
     ) -> Answer<Turnout> {
         let met = |part| quorum(part, self.total, Threshold::MAJORITY).met;
         let step = |key, part: u64| {
-            Step::new(self.citation.clone(), key)
-                .with("took_part", part)
-                .with(self.keys.total_name, self.total)
-                .comparing(part, self.total, Threshold::MAJORITY)
+            self.citation.step(key).with("took_part", part).with(self.keys.total_name, self.total).comparing(
+                part,
+                self.total,
+                Threshold::MAJORITY,
+            )
         };
         let without = turnout.without_invalid;
         if met(without) && turnout.with_invalid.is_none_or(met) {
             trace.add_step(step(self.keys.reached, turnout.with_invalid.unwrap_or(without)));
-            return Ok(Ok(*turnout));
+            return Ok(*turnout);
         }
         let Some(with) = turnout.with_invalid else {
-            return Ok(Err(missing_figure_outcome(Account::InBoxes.name(), &self.citation, trace)));
+            return Err(missing_figure_outcome(Account::InBoxes.name(), &self.citation, trace).into());
         };
         if !met(with) && !met(without) {
             trace.add_step(step(self.keys.missed, with));
-            return Ok(Err(Outcome::NotValid));
+            return Err(Outcome::NotValid.into());
         }
         trace.add_step(
-            Step::new(self.citation.clone(), self.keys.depends)
+            self.citation
+                .step(self.keys.depends)
                 .with("with_invalid", with)
                 .with("without_invalid", without)
                 .with(self.keys.total_name, self.total),
         );
-        let reading = match replay.choose_reading(tally, trace, &self.citation, &["with-invalid", "without-invalid"])? {
-            Ok(reading) => reading,
-            Err(unresolved) => return Ok(Err(unresolved)),
-        };
+        let reading = replay.choose_reading(tally, trace, &self.citation, &["with-invalid", "without-invalid"])?;
         // If the boxes are reported to contain fewer ballots than there are votes, only the turnout without invalid
         // ballots may reach the quorum.
         let part = if reading == "with-invalid" { with } else { without };
         if met(part) {
             trace.add_step(step(self.keys.reached, part));
-            return Ok(Ok(Turnout { with_invalid: Some(part), without_invalid: part }));
+            return Ok(Turnout { with_invalid: Some(part), without_invalid: part });
         }
         trace.add_step(step(self.keys.missed, part));
-        Ok(Err(Outcome::NotValid))
+        Err(Outcome::NotValid.into())
     }
 }
 
 /// Flags an election that is valid under the Law on Elections but not under the Constitution, which prevails.
-fn flag_conflict(turnout: &Turnout, present: Option<u64>, electors: u64, outcome: &Outcome, trace: &mut Trace) {
-    let (Outcome::NotValid, Some(present)) = (outcome, present) else { return };
+fn flag_conflict(turnout: &Turnout, present: u64, electors: u64, trace: &mut Trace) {
     let voted = turnout.with_invalid.unwrap_or(turnout.without_invalid);
     if quorum(present, electors, Threshold::MAJORITY).met && quorum(voted, present, Threshold::MAJORITY).met {
-        let step = Step::new(SITTING, "quorums-conflict").with("took_part", voted);
+        let step = SITTING.step("quorums-conflict").with("took_part", voted);
         trace.add_flag(step.with("present", present).with("entitled", electors));
     }
 }

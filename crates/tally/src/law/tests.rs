@@ -163,7 +163,7 @@ fn decide_vector(rule: &Value, tally: &ConstituencyCount) -> Determination {
                 by_registration: !rule["order"].is_null(),
                 citation: if rule["order"].is_null() { citation.clone() } else { Citation::elections("97-1") },
             };
-            let decide = |base, trace: &mut _, replay: &mut _| lists.distribute(tally, base, trace, replay);
+            let decide = |base, trace: &mut _, replay: &mut _| lists.distribute(tally, base, None, trace, replay);
             base::decide_with_base(tally, base_kind, &citation, &mut replay, decide).unwrap()
         }
     }

@@ -4,7 +4,7 @@
 //! minus the number of lists. Only the remaining seats are assigned through a heap, so the running time does not depend
 //! on the number of seats.
 
-use std::cmp::{Ordering, Reverse};
+use std::cmp::Ordering;
 use std::collections::BinaryHeap;
 
 use super::{Error, SeatTie, total};
@@ -63,16 +63,14 @@ struct Claim {
 }
 
 impl Claim {
-    fn ties_with(&self, other: &Self) -> bool {
-        u128::from(self.votes) * u128::from(other.divisor) == u128::from(other.votes) * u128::from(self.divisor)
+    fn cmp_quotient(&self, other: &Self) -> Ordering {
+        (u128::from(self.votes) * u128::from(other.divisor)).cmp(&(u128::from(other.votes) * u128::from(self.divisor)))
     }
 }
 
 impl Ord for Claim {
     fn cmp(&self, other: &Self) -> Ordering {
-        let ours = u128::from(self.votes) * u128::from(other.divisor);
-        let theirs = u128::from(other.votes) * u128::from(self.divisor);
-        ours.cmp(&theirs).then_with(|| Reverse(self.entry).cmp(&Reverse(other.entry)))
+        self.cmp_quotient(other).then(other.entry.cmp(&self.entry))
     }
 }
 
@@ -155,7 +153,7 @@ fn assign_remaining_seats(
     while remaining > 0 {
         let first = claims.pop()?;
         let mut equal = vec![first.entry];
-        while claims.peek().is_some_and(|next| next.ties_with(&first)) {
+        while claims.peek().is_some_and(|next| next.cmp_quotient(&first).is_eq()) {
             equal.extend(claims.pop().map(|next| next.entry));
         }
         if equal.len() > remaining {
