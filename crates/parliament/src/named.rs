@@ -1,7 +1,6 @@
 //! Enums whose values have a name of their own in files and documents.
 //!
-//! Motions, states and events are each named in four places: in the code, in input files, in message keys and in diagrams. One
-//! list gives all four, so that they cannot drift apart.
+//! Such a name appears in input files, results, message keys and diagrams. One list defines it for all of them.
 
 /// Makes an enum with `ALL`, `name`, `from_name` and a serde form that is the name.
 macro_rules! named {
@@ -14,7 +13,7 @@ macro_rules! named {
 
         impl $Enum {
             /// Every value, in the order of the law.
-            pub const ALL: &'static [Self] = &[$(Self::$Variant,)+];
+            pub const ALL: [Self; [$($name),+].len()] = [$(Self::$Variant,)+];
 
             /// Returns the name used in files and message keys.
             pub const fn name(self) -> &'static str {
@@ -25,13 +24,13 @@ macro_rules! named {
 
             /// Looks up a value by name.
             pub fn from_name(name: &str) -> Option<Self> {
-                Self::ALL.iter().copied().find(|value| value.name() == name)
+                Self::ALL.into_iter().find(|value| value.name() == name)
             }
         }
 
         impl crate::procedures::procedure::Named for $Enum {
             fn all() -> &'static [Self] {
-                Self::ALL
+                &Self::ALL
             }
 
             fn name(self) -> &'static str {

@@ -4,7 +4,7 @@
 //! ability to serve is an input. If it is unknown for the next in line, no successor is named.
 
 use jiff::civil::{Date, date};
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 use crate::calendar::{CountError, Fact, Facts, Matter, Range, answer};
 use crate::named::named;
@@ -48,7 +48,7 @@ named! {
 }
 
 /// Whether each official is able to serve, or `None` if unknown. A vacant office counts as unable.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Able {
     /// The Chairperson of the Senate.
     pub senate_chair: Option<bool>,
@@ -59,7 +59,7 @@ pub struct Able {
 }
 
 /// The outcome of a succession.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "kind", rename_all = "kebab-case")]
 pub enum Outcome {
     /// A successor takes over the powers.
@@ -79,7 +79,7 @@ pub enum Outcome {
 }
 
 /// A succession and its consequences.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Succession {
     /// The outcome.
     pub outcome: Outcome,
@@ -100,7 +100,7 @@ pub fn succession(cause: Cause, day: Date, term_end: Option<Date>, able: Able) -
     let outcome = if !(AMENDMENTS_1998..NEW_CONSTITUTION).contains(&day) {
         Outcome::NotApplicable
     } else if cause == Cause::Resignation && day < RESIGNATION_COVERED {
-        steps.push(Step::new(END_OF_POWERS, "resignation-not-named"));
+        steps.push(END_OF_POWERS.step("resignation-not-named"));
         Outcome::Unresolved
     } else {
         in_order(able, &mut steps)
@@ -109,13 +109,13 @@ pub fn succession(cause: Cause, day: Date, term_end: Option<Date>, able: Able) -
         return Ok(Succession { outcome, oath_by: None, until: None, steps, flags });
     };
     if cause == Cause::Resignation {
-        flags.push(Step::new(END_OF_POWERS, "resignation-covered").with("since", RESIGNATION_COVERED));
+        flags.push(END_OF_POWERS.step("resignation-covered").with("since", RESIGNATION_COVERED));
     }
     let oath = answer(Matter::SuccessorOath, &Facts::from_days([(Fact::PowersTaken, day)]))?;
     let oath_by = oath.allowed.and_then(Range::last_day);
     steps.extend(oath.steps);
-    flags.push(Step::new(ORDER, "own-office-given-up").with("successor", word(successor)));
-    flags.push(Step::new(ORDER, "no-amendments-by-successor"));
+    flags.push(ORDER.step("own-office-given-up").with("successor", word(successor)));
+    flags.push(ORDER.step("no-amendments-by-successor"));
     Ok(Succession { outcome, oath_by, until: term_end, steps, flags })
 }
 
@@ -131,14 +131,14 @@ fn in_order(able: Able, steps: &mut Vec<Step>) -> Outcome {
             Some(false) => "unable-to-succeed",
             None => "ability-not-known",
         };
-        steps.push(Step::new(ORDER, key).with("successor", word(successor)));
+        steps.push(ORDER.step(key).with("successor", word(successor)));
         match able {
             Some(true) => return Outcome::Successor { successor },
             Some(false) => {}
             None => return Outcome::CannotBeEstablished { missing: successor },
         }
     }
-    steps.push(Step::new(ORDER, "nobody-left-to-succeed"));
+    steps.push(ORDER.step("nobody-left-to-succeed"));
     Outcome::Unresolved
 }
 

@@ -87,7 +87,7 @@ fn chosen_interpretation_is_flagged() {
             _ => &[Body::Senate, Body::Majilis],
         };
         let counts: Vec<_> = bodies.iter().map(|body| BodyCount::totals(*body, 30, 30, 30, 0, 0)).collect();
-        assert_eq!(keys(&decide(*motion, &counts).flags), expected, "{motion}");
+        assert_eq!(keys(&decide(motion, &counts).flags), expected, "{motion}");
     }
 }
 

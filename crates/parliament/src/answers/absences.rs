@@ -7,7 +7,7 @@ use jiff::civil::Date;
 use saylau_tally::text::Language;
 
 use crate::answers::put;
-use saylau_i18n::{Values, Words};
+use saylau_i18n::Words;
 use saylau_i18n::{key, numbers, tr};
 
 /// Renders the absences in three groups: more than three, undetermined, and the rest. Lines end with `\n`.
@@ -25,18 +25,12 @@ pub fn render_absences(absences: &[Absences], language: Language) -> String {
         }
         put(&mut text, &words.message(key));
         for one in of_these {
-            let mut line = tr!(
-                words,
-                "absences-of",
-                member = one.member.to_string(),
-                absent = u64::try_from(one.absent.len()).unwrap_or(u64::MAX)
-            );
+            let mut line = tr!(words, "absences-of", member = one.member.to_string(), absent = one.absent.len());
             if !one.absent.is_empty() {
                 line = format!("{line} ({})", days(&one.absent));
             }
             if !one.unclear.is_empty() {
-                let unclear = Values::default().text("days", days(&one.unclear));
-                line = format!("{line}; {}", words.say(key!("absences-unclear"), &unclear));
+                line = format!("{line}; {}", tr!(words, "absences-unclear", days = days(&one.unclear)));
             }
             put(&mut text, &format!("  {line}"));
         }

@@ -3,9 +3,9 @@
 use crate::calendar::{Answer, Exception, Fact, Range, Verdict};
 use saylau_tally::text::Language;
 
-use crate::answers::put;
+use crate::answers::{put, put_flags, put_steps};
+use saylau_i18n::Words;
 use saylau_i18n::citation::{self, cited};
-use saylau_i18n::{Values, Words};
 use saylau_i18n::{key, numbers, tr};
 
 /// Renders the answers, each with the verdict on the queried date, if any. Lines end with `\n`.
@@ -45,17 +45,13 @@ pub(super) fn time(answer: &Answer, words: &Words) -> String {
             if answer.not_applicable.is_some() { key!("calendar-not-applicable") } else { key!("calendar-unknown") };
         return words.message(key);
     };
-    let (first, last) = edges(range, words);
-    let values = Values::default().text("first", first.clone().unwrap_or_default());
-    let values = values.text("last", last.clone().unwrap_or_default());
-    let key = match (&first, &last) {
-        (Some(first), Some(last)) if first == last => key!("calendar-on"),
-        (Some(_), Some(_)) => key!("calendar-between"),
-        (Some(_), None) => key!("calendar-from"),
-        (None, Some(_)) => key!("calendar-until"),
-        (None, None) => key!("calendar-always"),
-    };
-    words.say(key, &values)
+    match edges(range, words) {
+        (Some(first), Some(last)) if first == last => tr!(words, "calendar-on", first),
+        (Some(first), Some(last)) => tr!(words, "calendar-between", first, last),
+        (Some(first), None) => tr!(words, "calendar-from", first),
+        (None, Some(last)) => tr!(words, "calendar-until", last),
+        (None, None) => tr!(words, "calendar-always"),
+    }
 }
 
 /// Formats the ends of a range. Times are included unless it spans whole days.
@@ -69,14 +65,11 @@ fn edges(range: Range, words: &Words) -> (Option<String>, Option<String>) {
 }
 
 fn reasons(text: &mut String, answer: &Answer, words: &Words) {
-    for step in answer.not_applicable.iter().chain(&answer.steps) {
-        put(text, &format!("  - {}", cited(step, words)));
-    }
+    put_steps(text, answer.not_applicable.as_slice(), words);
+    put_steps(text, &answer.steps, words);
     exceptions(text, key!("calendar-barred"), &answer.barred, words);
     exceptions(text, key!("calendar-disputed"), &answer.disputed, words);
-    for flag in &answer.flags {
-        put(text, &format!("  ! {}: {}", tr!(words, "calendar-note"), cited(flag, words)));
-    }
+    put_flags(text, &answer.flags, words);
 }
 
 fn exceptions(text: &mut String, key: &str, exceptions: &[Exception], words: &Words) {

@@ -65,16 +65,10 @@ pub fn render_vote(
             put(&mut text, 2, &visible(row.row.trim()));
         }
     }
-    let count = |number: usize| u64::try_from(number).unwrap_or(u64::MAX);
     put(
         &mut text,
         0,
-        &tr!(
-            words,
-            "vote-findings",
-            findings = count(findings.len() + decision.findings.len()),
-            rows = count(set_aside.len())
-        ),
+        &tr!(words, "vote-findings", findings = findings.len() + decision.findings.len(), rows = set_aside.len()),
     );
     if let Some(minutes) = minutes(title, decision, findings, &words) {
         put(&mut text, 0, &format!("\n{}\n{minutes}", tr!(words, "minutes-heading")));
@@ -165,28 +159,29 @@ fn put_facts<'s>(text: &mut String, steps: impl IntoIterator<Item = &'s Step>, p
             _ => None,
         }
     });
-    let (key, written): (_, fn(&str) -> String) = match place {
-        FactsIn::Folder => (key!("facts-in-folder"), |name| format!("{name} = …")),
-        FactsIn::CommandLine => (key!("facts-in-list"), |name| format!("--fact {name}=…")),
-        FactsIn::Event => (key!("facts-in-event"), |name| format!("{name} = …")),
-    };
-    let facts: Vec<String> = asked.flatten().map(written).collect();
-    if facts.is_empty() {
+    let assignments: Vec<String> = asked
+        .flatten()
+        .map(|name| match place {
+            FactsIn::CommandLine => format!("--fact {name}=…"),
+            FactsIn::Folder | FactsIn::Event => format!("{name} = …"),
+        })
+        .collect();
+    if assignments.is_empty() {
         return;
     }
-    let facts = match place {
-        FactsIn::Folder => facts.join("; "),
-        FactsIn::CommandLine => facts.join(" "),
-        FactsIn::Event => format!("{{ {} }}", facts.join(", ")),
+    let line = match place {
+        FactsIn::Folder => tr!(words, "facts-in-folder", facts = assignments.join("; ")),
+        FactsIn::CommandLine => tr!(words, "facts-in-list", facts = assignments.join(" ")),
+        FactsIn::Event => tr!(words, "facts-in-event", facts = format!("{{ {} }}", assignments.join(", "))),
     };
-    put(text, 1, &words.say(key, &Values::default().text("facts", facts)));
+    put(text, 1, &line);
 }
 
 /// Formats the outcome and its constitutional consequence in one line.
 pub fn outcome(decision: &Decision, words: &Words) -> String {
     let outcome = words.message(&format!("word-vote-{}", decision.outcome.name()));
     let line = tr!(words, "vote-outcome-line", outcome);
-    decision.consequence.as_ref().map_or(line.clone(), |step| format!("{line}. {}", format_message(step, words)))
+    decision.consequence.as_ref().map_or(line.clone(), |step| format!("{line}. {}", cited_step(step, words)))
 }
 
 /// Renders the notice that an unresolved vote was not written, with the remedy.
@@ -209,20 +204,18 @@ pub fn render_case(title: Option<&Text>, account: &Account, language: Language) 
         happened(&mut text, entry, &words);
     }
     text.push('\n');
-    let state = Values::default().text("state", state(&account.state, &words));
-    put(&mut text, 0, &words.say(key!("case-state"), &state));
+    put(&mut text, 0, &tr!(words, "case-state", state = state(&account.state, &words)));
     if account.ended {
         put(&mut text, 0, &tr!(words, "case-ended"));
     }
     if let Some(question) = &account.open_question {
-        format_step(&mut text, 0, '!', question, &words);
+        put_step(&mut text, 0, '!', question, &words);
     } else if let Some(due) = &account.due {
-        let values = Values::default().text("last", numbers::date(due.last_day, language));
-        let format_message = match &due.lapse {
-            None => words.say(key!("case-due"), &values),
-            Some(lapse) => words.say(key!("case-due-then"), &values.text("lapse", self::state(lapse, &words))),
+        let message = match &due.lapse {
+            None => tr!(words, "case-due", last = due.last_day),
+            Some(lapse) => tr!(words, "case-due-then", last = due.last_day, lapse = state(lapse, &words)),
         };
-        put(&mut text, 0, &format!("{format_message} [{}]", citation::format(&due.citation, &words)));
+        put(&mut text, 0, &format!("{message} [{}]", citation::format(&due.citation, &words)));
     }
     if !account.next.is_empty() {
         put(&mut text, 0, &tr!(words, "case-next"));
@@ -234,31 +227,23 @@ pub fn render_case(title: Option<&Text>, account: &Account, language: Language) 
 }
 
 fn happened(text: &mut String, entry: &Entry, words: &Words) {
-    let values = Values::default()
-        .text("moment", moment(entry.at, words.language()))
-        .text("from", state(&entry.from, words))
-        .text("to", state(&entry.to, words));
-    let format_message = match &entry.event {
-        None => words.say(key!("case-lapse"), &values),
-        Some(name) => {
-            let key = match (entry.refused, entry.open) {
-                (true, _) => key!("case-refused"),
-                (_, true) => key!("case-open"),
-                _ => key!("case-event"),
-            };
-            words.say(key, &values.text("event", event(name, words)))
-        }
+    let (moment, from, to) = (moment(entry.at, words.language()), state(&entry.from, words), state(&entry.to, words));
+    let message = match entry.event.as_ref().map(|name| event(name, words)) {
+        None => tr!(words, "case-lapse", moment, from, to),
+        Some(event) if entry.refused => tr!(words, "case-refused", moment, event, from),
+        Some(event) if entry.open => tr!(words, "case-open", moment, event, from),
+        Some(event) => tr!(words, "case-event", moment, event, from, to),
     };
     let by = entry.steps.iter().find(|step| step.key == "event-happened");
     let by = by.map_or_default(|step| format!(" [{}]", citation::format(&step.citation, words)));
-    put(text, 0, &format!("{format_message}{by}"));
+    put(text, 0, &format!("{message}{by}"));
     if let Some(decision) = &entry.decision {
         vote(text, 1, decision, words);
     }
     // A vote renders its own steps, and the previous line shows the resulting state.
     let told = |step: &&Step| entry.decision.as_ref().is_some_and(|vote| vote.reasons.contains(step));
     for step in entry.steps.iter().filter(|step| !told(step) && step.key != "event-happened") {
-        format_step(text, 1, if entry.refused || entry.open { '!' } else { '·' }, step, words);
+        put_step(text, 1, if entry.refused || entry.open { '!' } else { '·' }, step, words);
     }
     put_facts(text, &entry.steps, FactsIn::Event, words);
 }
@@ -269,17 +254,16 @@ fn vote(text: &mut String, indent: usize, decision: &Decision, words: &Words) {
         put(text, indent, &figures(body, words));
     }
     for step in decision.steps.iter().filter(|step| step.key != "vote-outcome") {
-        format_step(text, indent, '·', step, words);
+        put_step(text, indent, '·', step, words);
     }
     if !matches!(decision.outcome, VoteOutcome::Adopted | VoteOutcome::Quorate) && !decision.reasons.is_empty() {
         put(text, indent, &tr!(words, "vote-reasons"));
         for reason in &decision.reasons {
-            let format_message = format_message(reason, words);
-            put(text, indent, &format!("- {format_message}"));
+            put(text, indent, &format!("- {}", cited_step(reason, words)));
         }
     }
     for flag in &decision.flags {
-        format_step(text, indent, '!', flag, words);
+        put_step(text, indent, '!', flag, words);
     }
 }
 
@@ -302,21 +286,21 @@ fn figures(body: &BodyDecision, words: &Words) -> String {
 }
 
 /// Formats a step with its provision, and its arithmetic on a separate line.
-fn format_step(text: &mut String, indent: usize, mark: char, step: &Step, words: &Words) {
-    put(text, indent, &format!("{mark} {}", format_message(step, words)));
+fn put_step(text: &mut String, indent: usize, mark: char, step: &Step, words: &Words) {
+    put(text, indent, &format!("{mark} {}", cited_step(step, words)));
     if let Some(comparison) = &step.comparison {
         let (verdict, sum) = (wording::verdict(comparison, words), wording::arithmetic(comparison, words));
         put(text, indent + 2, &format!("{verdict}: {sum}"));
     }
 }
 
-fn format_message(step: &Step, words: &Words) -> String {
+fn cited_step(step: &Step, words: &Words) -> String {
     format!("{} [{}]", sentence(step, words), citation::format(&step.citation, words))
 }
 
 fn format_finding(finding: &Finding, words: &Words) -> String {
     let values = Values::of(&finding.values, words, ToString::to_string);
-    let format_message = words.say(&format!("finding-{}", finding.code), &values);
+    let message = words.say(&format!("finding-{}", finding.code), &values);
     let severity = match finding.severity {
         Severity::Blocking => key!("severity-blocking"),
         Severity::Warning => key!("severity-warning"),
@@ -326,20 +310,19 @@ fn format_finding(finding: &Finding, words: &Words) -> String {
         let column = place.column.map_or_default(|column| format!(":{column}"));
         format!("{}:{}{column}: ", place.file, place.line)
     });
-    format!("{}{}: {format_message}", place.unwrap_or_default(), words.message(severity))
+    format!("{}{}: {message}", place.unwrap_or_default(), words.message(severity))
 }
 
 fn format_next(next: &Next, words: &Words) -> String {
-    let values = Values::default().text("event", event(&next.event, words)).text("to", state(&next.to, words));
-    let format_message = match &next.otherwise {
-        None => words.say(key!("case-next-event"), &values),
-        Some(otherwise) => words.say(key!("case-next-vote"), &values.text("otherwise", state(otherwise, words))),
+    let (event, to) = (event(&next.event, words), state(&next.to, words));
+    let message = match &next.otherwise {
+        None => tr!(words, "case-next-event", event, to),
+        Some(otherwise) => tr!(words, "case-next-vote", event, to, otherwise = state(otherwise, words)),
     };
-    let after = next.after.map(|after| {
-        let values = Values::default().text("moment", moment(after, words.language()));
-        format!("; {}", words.say(key!("case-next-after"), &values))
-    });
-    format!("{format_message}{} [{}]", after.unwrap_or_default(), citation::format(&next.citation, words))
+    let after = next
+        .after
+        .map(|after| format!("; {}", tr!(words, "case-next-after", moment = moment(after, words.language()))));
+    format!("{message}{} [{}]", after.unwrap_or_default(), citation::format(&next.citation, words))
 }
 
 fn state(name: &str, words: &Words) -> String {
@@ -377,8 +360,8 @@ mod tests {
             for (key, values) in &keys {
                 let values = values.iter().fold(Values::default(), |all, name| all.text(name, "§"));
                 let key = format!("step-{key}");
-                let format_message = words.say(&key, &values);
-                assert!(words.has(&key) && !format_message.contains("{$"), "{language:?} {key}: {format_message}");
+                let message = words.say(&key, &values);
+                assert!(words.has(&key) && !message.contains("{$"), "{language:?} {key}: {message}");
             }
         }
     }

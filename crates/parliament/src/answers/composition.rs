@@ -6,8 +6,7 @@ use crate::composition::Composition;
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language, Text};
 
-use crate::answers::put;
-use saylau_i18n::citation::cited;
+use crate::answers::{put, put_flags, put_steps};
 use saylau_i18n::{Values, Words, key, tr};
 
 /// A Chamber of Parliament.
@@ -36,9 +35,7 @@ pub fn render_composition(
     let values =
         Values::default().number("filled", composition.filled(), &words).number("total", composition.total, &words);
     put(&mut text, &words.say(key, &values));
-    for step in &composition.steps {
-        put(&mut text, &format!("  - {}", cited(step, &words)));
-    }
+    put_steps(&mut text, &composition.steps, &words);
     if !composition.parties.is_empty() {
         put(&mut text, &format!("\n{}", tr!(words, "composition-parties")));
         for (party, seats) in by_seats(composition) {
@@ -52,9 +49,7 @@ pub fn render_composition(
     if !composition.flags.is_empty() {
         text.push('\n');
     }
-    for flag in &composition.flags {
-        put(&mut text, &format!("  ! {}: {}", tr!(words, "calendar-note"), cited(flag, &words)));
-    }
+    put_flags(&mut text, &composition.flags, &words);
     text
 }
 

@@ -8,8 +8,8 @@ use saylau_tally::law::{Act, Edition, Evidence, Parameter};
 use saylau_tally::text::Language;
 
 use crate::answers::put;
-use saylau_i18n::{Values, Words};
-use saylau_i18n::{citation, numbers};
+use saylau_i18n::Words;
+use saylau_i18n::citation;
 use saylau_i18n::{key, tr, wording};
 
 /// Options for rendering the law.
@@ -31,8 +31,7 @@ pub fn render_law(rows: &[&Row], view: LawView) -> String {
         rule(&mut text, row, view, &words);
         text.push('\n');
     }
-    let from = numbers::date(view.edition.in_force_from(), view.language);
-    put(&mut text, &tr!(words, "law-edition", name = view.edition.name(), from));
+    put(&mut text, &tr!(words, "law-edition", name = view.edition.name(), from = view.edition.in_force_from()));
     let of_1995 = rows.iter().any(|row| row.citation().act == Act::Constitution);
     if of_1995 && view.edition.in_force_from() >= END_OF_1995 {
         put(&mut text, &tr!(words, "law-of-1995"));
@@ -100,10 +99,8 @@ fn list(text: &mut String, heading: &str, lines: &[String]) {
 /// Renders an edition's parameters, each with its name, value, date, provision and source. Lines end with `\n`.
 pub fn render_edition(edition: &Edition, language: Language) -> String {
     let words = Words::of(language);
-    let from = numbers::date(edition.in_force_from(), language);
-    let values = Values::default().text("name", edition.name()).text("from", from);
     let mut text = String::new();
-    put(&mut text, &words.say(key!("law-edition"), &values));
+    put(&mut text, &tr!(words, "law-edition", name = edition.name(), from = edition.in_force_from()));
     for parameter in edition.parameters() {
         put(&mut text, &format!("\n{} = {}", parameter.key, parameter.value));
         let named = words.message(&format!("parameter-{}", parameter.key));
@@ -151,9 +148,7 @@ pub fn render_editions_apart(from: &Edition, to: &Edition, language: Language) -
 }
 
 fn since(parameter: &Parameter, words: &Words) -> String {
-    let from = numbers::date(parameter.from, words.language());
-    let provision = citation::format(&parameter.citation, words);
-    tr!(words, "law-since", from, provision)
+    tr!(words, "law-since", from = parameter.from, provision = citation::format(&parameter.citation, words))
 }
 
 /// Formats the evidence for a parameter and the wording that it was taken from.

@@ -2,13 +2,17 @@
 
 mod absences;
 mod calendar;
-#[cfg(test)]
-mod tests;
 pub mod chambers;
 mod composition;
 mod ics;
 mod law;
 mod succession;
+#[cfg(test)]
+mod tests;
+
+use saylau_i18n::citation::cited;
+use saylau_i18n::{Words, tr};
+use saylau_tally::outcome::Step;
 
 pub use self::absences::render_absences;
 pub use self::calendar::render_calendar;
@@ -22,4 +26,18 @@ pub use self::succession::render_succession;
 pub fn put(text: &mut String, line: &str) {
     text.push_str(line);
     text.push('\n');
+}
+
+/// Appends a line for each step, with its provision.
+fn put_steps(text: &mut String, steps: &[Step], words: &Words) {
+    for step in steps {
+        put(text, &format!("  - {}", cited(step, words)));
+    }
+}
+
+/// Appends a note for each flag, with its provision.
+fn put_flags(text: &mut String, flags: &[Step], words: &Words) {
+    for flag in flags {
+        put(text, &format!("  ! {}: {}", tr!(words, "calendar-note"), cited(flag, words)));
+    }
 }

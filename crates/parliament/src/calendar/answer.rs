@@ -1,15 +1,16 @@
 //! The calendar's answers: the lawful dates, and the verdict on a given date.
 
 use jiff::civil::{Date, DateTime};
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 use crate::calendar::arithmetic::{end_of_day, start_of_day};
 use crate::calendar::{Fact, Matter};
+use crate::named::named;
 use saylau_tally::law::Citation;
 use saylau_tally::outcome::Step;
 
 /// An inclusive period. An end that is `None` is unbounded.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Range {
     /// The first moment.
     pub first: Option<DateTime>,
@@ -64,7 +65,7 @@ impl Range {
 }
 
 /// A period that is prohibited or disputed, with the reason.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Exception {
     /// The period.
     pub range: Range,
@@ -73,7 +74,7 @@ pub struct Exception {
 }
 
 /// The lawful timing of one matter.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Answer {
     /// The matter.
     pub matter: Matter,
@@ -82,7 +83,7 @@ pub struct Answer {
     /// The lawful period, or `None` if it cannot be computed or the provision does not apply.
     pub allowed: Option<Range>,
     /// Whether an unknown decision may have extended the period, so that a later date cannot be judged.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub may_be_extended: bool,
     /// Parts of the period that another provision prohibits.
     pub barred: Vec<Exception>,
@@ -100,32 +101,19 @@ pub struct Answer {
     pub flags: Vec<Step>,
 }
 
-/// Whether a date is lawful.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Verdict {
-    /// The date is lawful.
-    Lawful,
-    /// The date is not lawful.
-    NotLawful,
-    /// A date or a time of day is missing, so lawfulness is unknown.
-    CannotBeEstablished,
-    /// The date is lawful under only one of two interpretations.
-    Disputed,
-    /// The provision does not apply to the case.
-    NotApplicable,
-}
-
-impl Verdict {
-    /// Returns the name used in files, such as `not-lawful`.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Lawful => "lawful",
-            Self::NotLawful => "not-lawful",
-            Self::CannotBeEstablished => "cannot-be-established",
-            Self::Disputed => "disputed",
-            Self::NotApplicable => "not-applicable",
-        }
+named! {
+    /// Whether a date is lawful.
+    pub enum Verdict {
+        /// The date is lawful.
+        Lawful = "lawful",
+        /// The date is not lawful.
+        NotLawful = "not-lawful",
+        /// A date or a time of day is missing, so lawfulness is unknown.
+        CannotBeEstablished = "cannot-be-established",
+        /// The date is lawful under only one of two interpretations.
+        Disputed = "disputed",
+        /// The provision does not apply to the case.
+        NotApplicable = "not-applicable",
     }
 }
 

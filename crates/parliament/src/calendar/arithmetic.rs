@@ -33,6 +33,12 @@ impl ToMessage for OutOfRange {
     }
 }
 
+impl From<jiff::Error> for OutOfRange {
+    fn from(_: jiff::Error) -> Self {
+        Self
+    }
+}
+
 /// An error computing the end of a term.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("{}", self.to_message())]
@@ -44,6 +50,12 @@ pub enum CountError {
     /// The working days of those years are not known.
     #[error(transparent)]
     Holidays(#[from] HolidaysError),
+}
+
+impl From<jiff::Error> for CountError {
+    fn from(_: jiff::Error) -> Self {
+        OutOfRange.into()
+    }
 }
 
 impl ToMessage for CountError {
@@ -89,12 +101,12 @@ impl Length {
 pub fn end_of_term(event: DateTime, length: Length, holidays: &Holidays) -> Result<DateTime, CountError> {
     let day = event.date();
     let last = match length {
-        Length::Hours(hours) => return Ok(event.checked_add(hours.hours()).map_err(|_| OutOfRange)?),
-        Length::Days(days) => day.checked_add(days.days()).map_err(|_| OutOfRange)?,
+        Length::Hours(hours) => return Ok(event.checked_add(hours.hours())?),
+        Length::Days(days) => day.checked_add(days.days())?,
         Length::WorkingDays(days) => working_days_after(day, days, &[], holidays)?,
-        Length::Months(months) => day.checked_add(months.months()).map_err(|_| OutOfRange)?,
-        Length::SessionMonths(months) => beyond_recess(day, day.checked_add(months.months()).map_err(|_| OutOfRange)?),
-        Length::Years(years) => day.checked_add(years.years()).map_err(|_| OutOfRange)?,
+        Length::Months(months) => day.checked_add(months.months())?,
+        Length::SessionMonths(months) => beyond_recess(day, day.checked_add(months.months())?),
+        Length::Years(years) => day.checked_add(years.years())?,
     };
     Ok(end_of_day(last))
 }
@@ -105,7 +117,7 @@ pub fn end_of_term(event: DateTime, length: Length, holidays: &Holidays) -> Resu
 /// December. Counting forwards, 29, 30 and 31 December also reach 28 February in two months. The days between the two
 /// readings are disputed. If the readings agree, both values are the same.
 pub fn last_day_before(end: Date, months: i32) -> Result<(Date, Date), OutOfRange> {
-    let backwards = end.checked_sub(months.months()).map_err(|_| OutOfRange)?;
+    let backwards = end.checked_sub(months.months())?;
     // Only the last day of a month can be reached from other day numbers, and then from all the later days of their
     // month.
     let forwards = if end == end.last_of_month() { backwards.last_of_month() } else { backwards };
@@ -119,7 +131,7 @@ pub fn months_passed(event: Date, months: i32) -> Result<Date, OutOfRange> {
 
 /// Returns the `nth` weekday of a month, such as the first Sunday of December.
 pub fn nth_weekday(year: i16, month: i8, nth: i8, weekday: Weekday) -> Result<Date, OutOfRange> {
-    let first = Date::new(year, month, 1).map_err(|_| OutOfRange)?;
+    let first = Date::new(year, month, 1)?;
     first.nth_weekday_of_month(nth, weekday).map_err(|_| OutOfRange)
 }
 
@@ -128,7 +140,7 @@ pub fn working_days_after(day: Date, days: u32, pauses: &[Pause], holidays: &Hol
     let mut day = day;
     let mut left = days;
     while left > 0 {
-        day = day.tomorrow().map_err(|_| OutOfRange)?;
+        day = day.tomorrow()?;
         let stands_still = pauses.iter().any(|(from, to)| (*from..=*to).contains(&day));
         if !stands_still && holidays.is_working_day(day)? {
             left -= 1;

@@ -1,214 +1,105 @@
 //! The dates and moments from which terms are counted.
 
 use std::collections::BTreeMap;
-use std::fmt;
 use std::str::FromStr;
 
 use jiff::civil::{Date, DateTime};
 use saylau_i18n::message::{Message, ToMessage, msg};
-use serde::{Deserialize, Serialize};
 
 use crate::calendar::arithmetic::start_of_day;
 use crate::holidays::Holidays;
+use crate::named::named;
 
-/// A date or moment that a rule of the calendar needs.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Fact {
-    /// The day on which the President in office, or the one to be sworn in, was elected.
-    PresidentElected,
-    /// The day on which the President took the oath and so took office (Art. 42(1)).
-    PresidentTookOffice,
-    /// The day on which the President's term ends. By default it is computed from the day of taking office.
-    PresidentTermEnd,
-    /// The day on which somebody took over the powers of the President (Art. 48).
-    PowersTaken,
-    /// The day of the election of a new Parliament, or `never` if none is called.
-    ParliamentElection,
-    /// The day of the first session of the Majilis' convocation (Art. 49(2)).
-    MajilisTermBegan,
-    /// The day on which that convocation's term ends. By default it is computed from the first session.
-    MajilisTermEnd,
-    /// The day on which the term of the senators to be renewed began.
-    SenateTermBegan,
-    /// The day on which their term ends. By default it is computed from its start.
-    SenateTermEnd,
-    /// The day on which the maslikhat's term began.
-    MaslikhatTermBegan,
-    /// The day on which the holder of another office took it.
-    TookOffice,
-    /// The day on which half the Constitutional Council was renewed last.
-    CouncilRenewed,
-    /// The day on which Parliament's powers ended prematurely.
-    PowersTerminated,
-    /// The day on which the results of the election were published.
-    ResultsPublished,
-    /// The day on which the President was accused of high treason (Art. 47(2)).
-    Accusation,
-    /// The day on which the President's objections to a law were presented.
-    ObjectionsPresented,
-    /// The day on which both Chambers confirmed a returned law.
-    OverrideVoted,
-    /// The day from which legislative power is delegated to the President.
-    DelegationBegan,
-    /// The day of the first appeal to discharge a member of the Government.
-    DismissalAppealed,
-    /// The day on which a draft declared urgent was submitted.
-    UrgentDraftSubmitted,
-    /// The day on which a draft was passed to the Senate.
-    DraftInSenate,
-    /// The day on which the Senate approved a law.
-    LawApproved,
-    /// The day on which a law was submitted to the President.
-    LawWithPresident,
-    /// The day and time at which a vote of confidence over a draft was called.
-    ConfidenceCalled,
-    /// The most recent use of the right to tie a draft to a vote of confidence, or `never`.
-    ConfidenceLast,
-    /// The use before that, or `never`.
-    ConfidenceLastButOne,
-    /// The day of the previous dissolution of Parliament, or `never`.
-    PreviousDissolution,
-    /// The first day of a state of emergency or martial law, or `never`.
-    EmergencyBegan,
-    /// Its last day, or `never` if it has not ended.
-    EmergencyEnded,
-    /// The day on which the Prime Minister was appointed.
-    PrimeMinisterAppointed,
-    /// The day on which the Government's program was rejected for the first time.
-    ProgramRejected,
-    /// The day on which the Government or a member of it offered to resign.
-    ResignationOffered,
-    /// The day of the appeal to the Constitutional Council, or `never`.
-    CouncilAppeal,
-    /// The day on which the Constitutional Council decided on it.
-    CouncilDecided,
-    /// The day of Parliament's resolution that reduces the President's term (Art. 94(1)).
-    TermReduced,
-    /// A day of the parliamentary year asked about, which runs from September to June.
-    SessionDay,
-    /// The day of voting.
-    VotingDay,
-    /// When the station closed and its count began. Defaults to 20:00 on the day of voting.
-    PollsClosed,
-    /// The day on which the commission established the result.
-    ResultEstablished,
-    /// The last day that the Central Election Commission set for a repeat election; `never` if it set none.
-    CommissionDeadline,
-    /// The day of the decision to hold a referendum.
-    ReferendumDecided,
-}
-
-impl Fact {
-    /// Every fact, in the order of the table.
-    pub const ALL: [Self; 41] = [
-        Self::PresidentElected,
-        Self::PresidentTookOffice,
-        Self::PresidentTermEnd,
-        Self::PowersTaken,
-        Self::ParliamentElection,
-        Self::MajilisTermBegan,
-        Self::MajilisTermEnd,
-        Self::SenateTermBegan,
-        Self::SenateTermEnd,
-        Self::MaslikhatTermBegan,
-        Self::TookOffice,
-        Self::CouncilRenewed,
-        Self::PowersTerminated,
-        Self::ResultsPublished,
-        Self::Accusation,
-        Self::ObjectionsPresented,
-        Self::OverrideVoted,
-        Self::DelegationBegan,
-        Self::DismissalAppealed,
-        Self::UrgentDraftSubmitted,
-        Self::DraftInSenate,
-        Self::LawApproved,
-        Self::LawWithPresident,
-        Self::ConfidenceCalled,
-        Self::ConfidenceLast,
-        Self::ConfidenceLastButOne,
-        Self::PreviousDissolution,
-        Self::EmergencyBegan,
-        Self::EmergencyEnded,
-        Self::PrimeMinisterAppointed,
-        Self::ProgramRejected,
-        Self::ResignationOffered,
-        Self::CouncilAppeal,
-        Self::CouncilDecided,
-        Self::TermReduced,
-        Self::SessionDay,
-        Self::VotingDay,
-        Self::PollsClosed,
-        Self::ResultEstablished,
-        Self::CommissionDeadline,
-        Self::ReferendumDecided,
-    ];
-
-    /// Returns the name used in files and on the command line, such as `president-elected`.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::PresidentElected => "president-elected",
-            Self::PresidentTookOffice => "president-took-office",
-            Self::PresidentTermEnd => "president-term-end",
-            Self::PowersTaken => "powers-taken",
-            Self::ParliamentElection => "parliament-election",
-            Self::MajilisTermBegan => "majilis-term-began",
-            Self::MajilisTermEnd => "majilis-term-end",
-            Self::SenateTermBegan => "senate-term-began",
-            Self::SenateTermEnd => "senate-term-end",
-            Self::MaslikhatTermBegan => "maslikhat-term-began",
-            Self::TookOffice => "took-office",
-            Self::CouncilRenewed => "council-renewed",
-            Self::PowersTerminated => "powers-terminated",
-            Self::ResultsPublished => "results-published",
-            Self::Accusation => "accusation",
-            Self::ObjectionsPresented => "objections-presented",
-            Self::OverrideVoted => "override-voted",
-            Self::DelegationBegan => "delegation-began",
-            Self::DismissalAppealed => "dismissal-appealed",
-            Self::UrgentDraftSubmitted => "urgent-draft-submitted",
-            Self::DraftInSenate => "draft-in-senate",
-            Self::LawApproved => "law-approved",
-            Self::LawWithPresident => "law-with-president",
-            Self::ConfidenceCalled => "confidence-called",
-            Self::ConfidenceLast => "confidence-last",
-            Self::ConfidenceLastButOne => "confidence-last-but-one",
-            Self::PreviousDissolution => "previous-dissolution",
-            Self::EmergencyBegan => "emergency-began",
-            Self::EmergencyEnded => "emergency-ended",
-            Self::PrimeMinisterAppointed => "prime-minister-appointed",
-            Self::ProgramRejected => "program-rejected",
-            Self::ResignationOffered => "resignation-offered",
-            Self::CouncilAppeal => "council-appeal",
-            Self::CouncilDecided => "council-decided",
-            Self::TermReduced => "term-reduced",
-            Self::SessionDay => "session-day",
-            Self::VotingDay => "voting-day",
-            Self::PollsClosed => "polls-closed",
-            Self::ResultEstablished => "result-established",
-            Self::CommissionDeadline => "commission-deadline",
-            Self::ReferendumDecided => "referendum-decided",
-        }
-    }
-
-    /// Looks up a fact by name.
-    pub fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|fact| fact.name() == name)
-    }
-}
-
-saylau_i18n::untranslated!(Fact);
-
-impl fmt::Display for Fact {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.pad(self.name())
+named! {
+    /// A date or moment that a rule of the calendar needs.
+    pub enum Fact {
+        /// The day on which the President in office, or the one to be sworn in, was elected.
+        PresidentElected = "president-elected",
+        /// The day on which the President took the oath and so took office (Art. 42(1)).
+        PresidentTookOffice = "president-took-office",
+        /// The day on which the President's term ends. By default it is computed from the day of taking office.
+        PresidentTermEnd = "president-term-end",
+        /// The day on which somebody took over the powers of the President (Art. 48).
+        PowersTaken = "powers-taken",
+        /// The day of the election of a new Parliament, or `never` if none is called.
+        ParliamentElection = "parliament-election",
+        /// The day of the first session of the Majilis' convocation (Art. 49(2)).
+        MajilisTermBegan = "majilis-term-began",
+        /// The day on which that convocation's term ends. By default it is computed from the first session.
+        MajilisTermEnd = "majilis-term-end",
+        /// The day on which the term of the senators to be renewed began.
+        SenateTermBegan = "senate-term-began",
+        /// The day on which their term ends. By default it is computed from its start.
+        SenateTermEnd = "senate-term-end",
+        /// The day on which the maslikhat's term began.
+        MaslikhatTermBegan = "maslikhat-term-began",
+        /// The day on which the holder of another office took it.
+        TookOffice = "took-office",
+        /// The day on which half the Constitutional Council was renewed last.
+        CouncilRenewed = "council-renewed",
+        /// The day on which Parliament's powers ended prematurely.
+        PowersTerminated = "powers-terminated",
+        /// The day on which the results of the election were published.
+        ResultsPublished = "results-published",
+        /// The day on which the President was accused of high treason (Art. 47(2)).
+        Accusation = "accusation",
+        /// The day on which the President's objections to a law were presented.
+        ObjectionsPresented = "objections-presented",
+        /// The day on which both Chambers confirmed a returned law.
+        OverrideVoted = "override-voted",
+        /// The day from which legislative power is delegated to the President.
+        DelegationBegan = "delegation-began",
+        /// The day of the first appeal to discharge a member of the Government.
+        DismissalAppealed = "dismissal-appealed",
+        /// The day on which a draft declared urgent was submitted.
+        UrgentDraftSubmitted = "urgent-draft-submitted",
+        /// The day on which a draft was passed to the Senate.
+        DraftInSenate = "draft-in-senate",
+        /// The day on which the Senate approved a law.
+        LawApproved = "law-approved",
+        /// The day on which a law was submitted to the President.
+        LawWithPresident = "law-with-president",
+        /// The day and time at which a vote of confidence over a draft was called.
+        ConfidenceCalled = "confidence-called",
+        /// The most recent use of the right to tie a draft to a vote of confidence, or `never`.
+        ConfidenceLast = "confidence-last",
+        /// The use before that, or `never`.
+        ConfidenceLastButOne = "confidence-last-but-one",
+        /// The day of the previous dissolution of Parliament, or `never`.
+        PreviousDissolution = "previous-dissolution",
+        /// The first day of a state of emergency or martial law, or `never`.
+        EmergencyBegan = "emergency-began",
+        /// Its last day, or `never` if it has not ended.
+        EmergencyEnded = "emergency-ended",
+        /// The day on which the Prime Minister was appointed.
+        PrimeMinisterAppointed = "prime-minister-appointed",
+        /// The day on which the Government's program was rejected for the first time.
+        ProgramRejected = "program-rejected",
+        /// The day on which the Government or a member of it offered to resign.
+        ResignationOffered = "resignation-offered",
+        /// The day of the appeal to the Constitutional Council, or `never`.
+        CouncilAppeal = "council-appeal",
+        /// The day on which the Constitutional Council decided on it.
+        CouncilDecided = "council-decided",
+        /// The day of Parliament's resolution that reduces the President's term (Art. 94(1)).
+        TermReduced = "term-reduced",
+        /// A day of the parliamentary year asked about, which runs from September to June.
+        SessionDay = "session-day",
+        /// The day of voting.
+        VotingDay = "voting-day",
+        /// When the station closed and its count began. Defaults to 20:00 on the day of voting.
+        PollsClosed = "polls-closed",
+        /// The day on which the commission established the result.
+        ResultEstablished = "result-established",
+        /// The last day that the Central Election Commission set for a repeat election; `never` if it set none.
+        CommissionDeadline = "commission-deadline",
+        /// The day of the decision to hold a referendum.
+        ReferendumDecided = "referendum-decided",
     }
 }
 
 /// The stated value of a fact.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Given {
     /// It happened on this day; the time is not known.
     Day(Date),

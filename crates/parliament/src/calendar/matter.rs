@@ -1,136 +1,134 @@
 //! The acts and terms that the calendar covers, with their provisions and timing rules.
 
-use std::fmt;
-
 use jiff::civil::{Date, date};
-use serde::{Deserialize, Serialize};
 
 use crate::calendar::arithmetic::Length;
 use crate::calendar::{Fact, Office};
+use crate::named::named;
 use saylau_tally::law::{Act, Citation};
 
-/// An act or term whose timing the law regulates.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Matter {
-    /// The President's term of office.
-    PresidentTerm,
-    /// The regular election of the President.
-    PresidentElection,
-    /// The oath of a President elected in a regular election.
-    PresidentOath,
-    /// The oath of a successor to the President's powers.
-    SuccessorOath,
-    /// The call of an election after the President's term was reduced.
-    TransitionalCall,
-    /// The oath of the President elected in that election.
-    TransitionalOath,
-    /// The final decision on an accusation of high treason; after it the accusation is rejected.
-    TreasonDecision,
-    /// The term of the Majilis.
-    MajilisTerm,
-    /// The term of a senator.
-    SenateTerm,
-    /// The regular election of the Majilis.
-    MajilisElection,
-    /// The regular election of half the elected senators.
-    SenateElection,
-    /// The extraordinary election of Parliament's deputies.
-    ExtraordinaryElection,
-    /// The first session of a new Parliament.
-    FirstSession,
-    /// The regular session of a parliamentary year.
-    RegularSession,
-    /// The second vote on a law returned by the President; after it the objections are accepted.
-    ReturnedLawVote,
-    /// The signing of a law that both Chambers confirmed.
-    OverriddenLawSigning,
-    /// The term of a member of the Constitutional Council.
-    CouncilMemberTerm,
-    /// The renewal of half the Constitutional Council.
-    CouncilRenewal,
-    /// The term of a member of the Accounts Committee.
-    AccountsCommitteeTerm,
-    /// The term of the Procurator General.
-    ProcuratorGeneralTerm,
-    /// The maximum delegation of legislative power to the President.
-    Delegation,
-    /// The second appeal to discharge a member of the Government.
-    SecondDismissalAppeal,
-    /// Parliament's consideration of a draft declared urgent.
-    UrgentDraft,
-    /// The Senate's consideration of a draft.
-    SenateConsideration,
-    /// The submission of an approved law to the President.
-    LawSubmission,
-    /// The President's signature, or return of a law.
-    PresidentSigning,
-    /// The vote of confidence to which a draft is tied.
-    ConfidenceVote,
-    /// The dissolution of Parliament.
-    Dissolution,
-    /// The Prime Minister's proposals on the structure of the Government.
-    GovernmentStructure,
-    /// The Prime Minister's report on the program of the Government.
-    GovernmentProgram,
-    /// The new report after the program was rejected.
-    SecondGovernmentProgram,
-    /// The President's decision on a resignation of the Government.
-    GovernmentResignation,
-    /// The resolution of the Constitutional Council.
-    CouncilDecision,
-    /// The resolution of the Constitutional Council where the President demands urgency.
-    UrgentCouncilDecision,
-    /// The term of a maslikhat.
-    MaslikhatTerm,
-    /// The count at a station.
-    StationCount,
-    /// The preliminary summary sheet of a district commission.
-    SummarySheet,
-    /// The publication of the result of an election of the President.
-    PresidentPublication,
-    /// The publication of the result of an election of Parliament's deputies.
-    ParliamentPublication,
-    /// The publication of the result of an election of a maslikhat.
-    MaslikhatPublication,
-    /// The publication of the result of an election of local self-administration.
-    LocalPublication,
-    /// The territorial commissions' protocols to the Central Election Commission.
-    PresidentProtocol,
-    /// The second round of an election of the President.
-    PresidentRepeatVoting,
-    /// A repeat election of the President.
-    PresidentRepeatElection,
-    /// The establishment of the result of an election of the President.
-    PresidentResult,
-    /// The appeal to the Constitutional Council over an election of the President.
-    CouncilAppeal,
-    /// The call of a regular election of senators.
-    SenateCall,
-    /// The protocol of an election of senators to the Central Election Commission.
-    SenateProtocol,
-    /// The second round of an election of senators.
-    SenateRepeatVoting,
-    /// A repeat election of senators.
-    SenateRepeatElection,
-    /// The establishment of the result of an election of senators.
-    SenateResult,
-    /// The call of a regular election of the Majilis.
-    MajilisCall,
-    /// The protocols of an election of the Majilis to the Central Election Commission.
-    MajilisProtocol,
-    /// The second round in a constituency.
-    MajilisRepeatVoting,
-    /// A repeat election to the Majilis or the Kurultai.
-    MajilisRepeatElection,
-    /// The establishment of the result of an election of the Majilis.
-    MajilisResult,
-    /// An election in place of a deputy of the Majilis who left.
-    ByElection,
-    /// A referendum.
-    Referendum,
-    /// The establishment of the result of a referendum.
-    ReferendumResult,
+named! {
+    /// An act or term whose timing the law regulates.
+    pub enum Matter {
+        /// The President's term of office.
+        PresidentTerm = "president-term",
+        /// The regular election of the President.
+        PresidentElection = "president-election",
+        /// The oath of a President elected in a regular election.
+        PresidentOath = "president-oath",
+        /// The oath of a successor to the President's powers.
+        SuccessorOath = "successor-oath",
+        /// The call of an election after the President's term was reduced.
+        TransitionalCall = "transitional-call",
+        /// The oath of the President elected in that election.
+        TransitionalOath = "transitional-oath",
+        /// The final decision on an accusation of high treason; after it the accusation is rejected.
+        TreasonDecision = "treason-decision",
+        /// The term of the Majilis.
+        MajilisTerm = "majilis-term",
+        /// The term of a senator.
+        SenateTerm = "senate-term",
+        /// The regular election of the Majilis.
+        MajilisElection = "majilis-election",
+        /// The regular election of half the elected senators.
+        SenateElection = "senate-election",
+        /// The extraordinary election of Parliament's deputies.
+        ExtraordinaryElection = "extraordinary-election",
+        /// The first session of a new Parliament.
+        FirstSession = "first-session",
+        /// The regular session of a parliamentary year.
+        RegularSession = "regular-session",
+        /// The second vote on a law returned by the President; after it the objections are accepted.
+        ReturnedLawVote = "returned-law-vote",
+        /// The signing of a law that both Chambers confirmed.
+        OverriddenLawSigning = "overridden-law-signing",
+        /// The term of a member of the Constitutional Council.
+        CouncilMemberTerm = "council-member-term",
+        /// The renewal of half the Constitutional Council.
+        CouncilRenewal = "council-renewal",
+        /// The term of a member of the Accounts Committee.
+        AccountsCommitteeTerm = "accounts-committee-term",
+        /// The term of the Procurator General.
+        ProcuratorGeneralTerm = "procurator-general-term",
+        /// The maximum delegation of legislative power to the President.
+        Delegation = "delegation",
+        /// The second appeal to discharge a member of the Government.
+        SecondDismissalAppeal = "second-dismissal-appeal",
+        /// Parliament's consideration of a draft declared urgent.
+        UrgentDraft = "urgent-draft",
+        /// The Senate's consideration of a draft.
+        SenateConsideration = "senate-consideration",
+        /// The submission of an approved law to the President.
+        LawSubmission = "law-submission",
+        /// The President's signature, or return of a law.
+        PresidentSigning = "president-signing",
+        /// The vote of confidence to which a draft is tied.
+        ConfidenceVote = "confidence-vote",
+        /// The dissolution of Parliament.
+        Dissolution = "dissolution",
+        /// The Prime Minister's proposals on the structure of the Government.
+        GovernmentStructure = "government-structure",
+        /// The Prime Minister's report on the program of the Government.
+        GovernmentProgram = "government-program",
+        /// The new report after the program was rejected.
+        SecondGovernmentProgram = "second-government-program",
+        /// The President's decision on a resignation of the Government.
+        GovernmentResignation = "government-resignation",
+        /// The resolution of the Constitutional Council.
+        CouncilDecision = "council-decision",
+        /// The resolution of the Constitutional Council where the President demands urgency.
+        UrgentCouncilDecision = "urgent-council-decision",
+        /// The term of a maslikhat.
+        MaslikhatTerm = "maslikhat-term",
+        /// The count at a station.
+        StationCount = "station-count",
+        /// The preliminary summary sheet of a district commission.
+        SummarySheet = "summary-sheet",
+        /// The publication of the result of an election of the President.
+        PresidentPublication = "president-publication",
+        /// The publication of the result of an election of Parliament's deputies.
+        ParliamentPublication = "parliament-publication",
+        /// The publication of the result of an election of a maslikhat.
+        MaslikhatPublication = "maslikhat-publication",
+        /// The publication of the result of an election of local self-administration.
+        LocalPublication = "local-publication",
+        /// The territorial commissions' protocols to the Central Election Commission.
+        PresidentProtocol = "president-protocol",
+        /// The second round of an election of the President.
+        PresidentRepeatVoting = "president-repeat-voting",
+        /// A repeat election of the President.
+        PresidentRepeatElection = "president-repeat-election",
+        /// The establishment of the result of an election of the President.
+        PresidentResult = "president-result",
+        /// The appeal to the Constitutional Council over an election of the President.
+        CouncilAppeal = "council-appeal",
+        /// The call of a regular election of senators.
+        SenateCall = "senate-call",
+        /// The protocol of an election of senators to the Central Election Commission.
+        SenateProtocol = "senate-protocol",
+        /// The second round of an election of senators.
+        SenateRepeatVoting = "senate-repeat-voting",
+        /// A repeat election of senators.
+        SenateRepeatElection = "senate-repeat-election",
+        /// The establishment of the result of an election of senators.
+        SenateResult = "senate-result",
+        /// The call of a regular election of the Majilis.
+        MajilisCall = "majilis-call",
+        /// The protocols of an election of the Majilis to the Central Election Commission.
+        MajilisProtocol = "majilis-protocol",
+        /// The second round in a constituency.
+        MajilisRepeatVoting = "majilis-repeat-voting",
+        /// A repeat election to the Majilis or the Kurultai.
+        MajilisRepeatElection = "majilis-repeat-election",
+        /// The establishment of the result of an election of the Majilis.
+        MajilisResult = "majilis-result",
+        /// An election in place of a deputy of the Majilis who left.
+        ByElection = "by-election",
+        /// A referendum.
+        Referendum = "referendum",
+        /// The establishment of the result of a referendum.
+        ReferendumResult = "referendum-result",
+    }
 }
 
 /// The timing rule of a matter.
@@ -161,139 +159,6 @@ const REPEAT_VOTING_2023: Date = date(2023, 1, 1);
 const REFERENDUM: (Date, Date) = (date(2004, 4, 14), NEW_CONSTITUTION);
 
 impl Matter {
-    /// Every matter: by the Constitution, then by the Law on Elections and on the Referendum, each in the order of its articles.
-    pub const ALL: [Self; 59] = [
-        Self::PresidentTerm,
-        Self::PresidentElection,
-        Self::PresidentOath,
-        Self::SuccessorOath,
-        Self::TransitionalCall,
-        Self::TransitionalOath,
-        Self::TreasonDecision,
-        Self::MajilisTerm,
-        Self::SenateTerm,
-        Self::MajilisElection,
-        Self::SenateElection,
-        Self::ExtraordinaryElection,
-        Self::FirstSession,
-        Self::RegularSession,
-        Self::ReturnedLawVote,
-        Self::OverriddenLawSigning,
-        Self::CouncilMemberTerm,
-        Self::CouncilRenewal,
-        Self::AccountsCommitteeTerm,
-        Self::ProcuratorGeneralTerm,
-        Self::Delegation,
-        Self::SecondDismissalAppeal,
-        Self::UrgentDraft,
-        Self::SenateConsideration,
-        Self::LawSubmission,
-        Self::PresidentSigning,
-        Self::ConfidenceVote,
-        Self::Dissolution,
-        Self::GovernmentStructure,
-        Self::GovernmentProgram,
-        Self::SecondGovernmentProgram,
-        Self::GovernmentResignation,
-        Self::CouncilDecision,
-        Self::UrgentCouncilDecision,
-        Self::MaslikhatTerm,
-        Self::StationCount,
-        Self::SummarySheet,
-        Self::PresidentPublication,
-        Self::ParliamentPublication,
-        Self::MaslikhatPublication,
-        Self::LocalPublication,
-        Self::PresidentProtocol,
-        Self::PresidentRepeatVoting,
-        Self::PresidentRepeatElection,
-        Self::PresidentResult,
-        Self::CouncilAppeal,
-        Self::SenateCall,
-        Self::SenateProtocol,
-        Self::SenateRepeatVoting,
-        Self::SenateRepeatElection,
-        Self::SenateResult,
-        Self::MajilisCall,
-        Self::MajilisProtocol,
-        Self::MajilisRepeatVoting,
-        Self::MajilisRepeatElection,
-        Self::MajilisResult,
-        Self::ByElection,
-        Self::Referendum,
-        Self::ReferendumResult,
-    ];
-
-    /// Returns the name used in files and on the command line, such as `president-election`.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::PresidentTerm => "president-term",
-            Self::PresidentElection => "president-election",
-            Self::PresidentOath => "president-oath",
-            Self::SuccessorOath => "successor-oath",
-            Self::TransitionalCall => "transitional-call",
-            Self::TransitionalOath => "transitional-oath",
-            Self::TreasonDecision => "treason-decision",
-            Self::MajilisTerm => "majilis-term",
-            Self::SenateTerm => "senate-term",
-            Self::MajilisElection => "majilis-election",
-            Self::SenateElection => "senate-election",
-            Self::ExtraordinaryElection => "extraordinary-election",
-            Self::FirstSession => "first-session",
-            Self::RegularSession => "regular-session",
-            Self::ReturnedLawVote => "returned-law-vote",
-            Self::OverriddenLawSigning => "overridden-law-signing",
-            Self::CouncilMemberTerm => "council-member-term",
-            Self::CouncilRenewal => "council-renewal",
-            Self::AccountsCommitteeTerm => "accounts-committee-term",
-            Self::ProcuratorGeneralTerm => "procurator-general-term",
-            Self::Delegation => "delegation",
-            Self::SecondDismissalAppeal => "second-dismissal-appeal",
-            Self::UrgentDraft => "urgent-draft",
-            Self::SenateConsideration => "senate-consideration",
-            Self::LawSubmission => "law-submission",
-            Self::PresidentSigning => "president-signing",
-            Self::ConfidenceVote => "confidence-vote",
-            Self::Dissolution => "dissolution",
-            Self::GovernmentStructure => "government-structure",
-            Self::GovernmentProgram => "government-program",
-            Self::SecondGovernmentProgram => "second-government-program",
-            Self::GovernmentResignation => "government-resignation",
-            Self::CouncilDecision => "council-decision",
-            Self::UrgentCouncilDecision => "urgent-council-decision",
-            Self::MaslikhatTerm => "maslikhat-term",
-            Self::StationCount => "station-count",
-            Self::SummarySheet => "summary-sheet",
-            Self::PresidentPublication => "president-publication",
-            Self::ParliamentPublication => "parliament-publication",
-            Self::MaslikhatPublication => "maslikhat-publication",
-            Self::LocalPublication => "local-publication",
-            Self::PresidentProtocol => "president-protocol",
-            Self::PresidentRepeatVoting => "president-repeat-voting",
-            Self::PresidentRepeatElection => "president-repeat-election",
-            Self::PresidentResult => "president-result",
-            Self::CouncilAppeal => "council-appeal",
-            Self::SenateCall => "senate-call",
-            Self::SenateProtocol => "senate-protocol",
-            Self::SenateRepeatVoting => "senate-repeat-voting",
-            Self::SenateRepeatElection => "senate-repeat-election",
-            Self::SenateResult => "senate-result",
-            Self::MajilisCall => "majilis-call",
-            Self::MajilisProtocol => "majilis-protocol",
-            Self::MajilisRepeatVoting => "majilis-repeat-voting",
-            Self::MajilisRepeatElection => "majilis-repeat-election",
-            Self::MajilisResult => "majilis-result",
-            Self::ByElection => "by-election",
-            Self::Referendum => "referendum",
-            Self::ReferendumResult => "referendum-result",
-        }
-    }
-
-    /// Looks up a matter by name.
-    pub fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|matter| matter.name() == name)
-    }
-
     /// Returns the office that the matter concerns, if there is exactly one.
     pub fn office(self) -> Option<Office> {
         match self {
@@ -473,12 +338,6 @@ impl Matter {
             Act::Referendum => REFERENDUM,
             _ => (AMENDMENTS_1998, held_until),
         }
-    }
-}
-
-impl fmt::Display for Matter {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.pad(self.name())
     }
 }
 

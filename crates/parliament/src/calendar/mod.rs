@@ -45,7 +45,7 @@ pub use term::{Office, YearsInOffice, term_end, years_in_office};
 use arithmetic::{end_of_term, months_passed};
 use matter::Rule;
 
-use saylau_tally::outcome::{Step, Value};
+use saylau_tally::outcome::Value;
 
 /// Computes the lawful period of a matter, as far as `facts` allow.
 ///
@@ -112,7 +112,7 @@ fn within(answer: &mut Answer, facts: &Facts, event: Fact, length: Length) -> Re
     if let Length::SessionMonths(months) = length {
         let otherwise = end_of_term(start, Length::Months(months), &facts.holidays)?;
         if otherwise != end {
-            answer.flags.push(Step::new(answer.citation.clone(), "over-recess").with("otherwise", otherwise.date()));
+            answer.flags.push(answer.citation.step("over-recess").with("otherwise", otherwise.date()));
         }
     }
     Ok(())
@@ -120,23 +120,23 @@ fn within(answer: &mut Answer, facts: &Facts, event: Fact, length: Length) -> Re
 
 fn limit(answer: &mut Answer, event: Fact, length: Length, start: DateTime, end: DateTime) {
     let step = match length.parts() {
-        (0, _) => Step::new(answer.citation.clone(), "same-day").with("event", word(event)).with("from", start.date()),
-        (number, unit) => Step::new(answer.citation.clone(), &format!("within-{unit}"))
-            .with("event", word(event))
-            .with("from", start.date())
-            .with("number", number)
-            .with("last", end.date()),
+        (0, _) => answer.citation.step("same-day"),
+        (number, unit) => {
+            answer.citation.step(&format!("within-{unit}")).with("number", number).with("last", end.date())
+        }
     };
-    answer.steps.push(step);
+    answer.steps.push(step.with("event", word(event)).with("from", start.date()));
     answer.allowed = Some(Range { first: Some(start), last: Some(end) });
 }
 
 /// Applies a waiting period in months. The first lawful day is the day after it ends.
 fn after_months(answer: &mut Answer, facts: &Facts, event: Fact, months: i32) -> Result<(), CountError> {
     let Some(start) = known(answer, facts, event) else { return Ok(()) };
-    let first = months_passed(start.date(), months)?.tomorrow().map_err(|_| OutOfRange)?;
+    let first = months_passed(start.date(), months)?.tomorrow()?;
     answer.steps.push(
-        Step::new(answer.citation.clone(), "not-before-months")
+        answer
+            .citation
+            .step("not-before-months")
             .with("event", word(event))
             .with("from", start.date())
             .with("number", u64::from(months.unsigned_abs()))
@@ -148,13 +148,21 @@ fn after_months(answer: &mut Answer, facts: &Facts, event: Fact, months: i32) ->
 
 /// Returns the first moment of a fact. An unknown fact is recorded as missing. If it did not happen, the provision does
 /// not apply.
-fn known(answer: &mut Answer, facts: &Facts, fact: Fact) -> Option<jiff::civil::DateTime> {
+fn known(answer: &mut Answer, facts: &Facts, fact: Fact) -> Option<DateTime> {
     if facts.is_never(fact) {
-        answer.not_applicable = Some(Step::new(answer.citation.clone(), "did-not-happen").with("event", word(fact)));
+        answer.not_applicable = Some(answer.citation.step("did-not-happen").with("event", word(fact)));
     } else if facts.is_unknown(fact) {
         answer.missing.push(fact);
     }
     facts.start(fact)
+}
+
+/// Returns the day of an event that need not have happened. An unknown fact is recorded as missing.
+fn optional_day(answer: &mut Answer, facts: &Facts, fact: Fact) -> Option<Date> {
+    if facts.is_unknown(fact) {
+        answer.missing.push(fact);
+    }
+    facts.day(fact)
 }
 
 /// Restricts the answer to the implemented edition of the law. No rule applies before it took effect, or under the
@@ -164,13 +172,12 @@ fn limit_to_wording(answer: &mut Answer, facts: &Facts) {
     let Some(day) = governing_day(answer, facts) else { return };
     let citation = answer.citation.clone();
     if answer.matter.has_ended_by(day) {
-        answer.not_applicable =
-            Some(Step::new(citation, "another-constitution").with("from", matter::NEW_CONSTITUTION));
+        answer.not_applicable = Some(citation.step("another-constitution").with("from", matter::NEW_CONSTITUTION));
     } else if day < from {
-        answer.not_applicable = Some(Step::new(citation, "wording-begins").with("from", from));
+        answer.not_applicable = Some(citation.step("wording-begins").with("from", from));
     } else if day >= until && answer.matter.later_rule(day).is_none() {
         answer.wording_held = false;
-        answer.flags.push(Step::new(citation, "wording-not-held").with("from", until));
+        answer.flags.push(citation.step("wording-not-held").with("from", until));
     }
 }
 

@@ -5,7 +5,6 @@ use jiff::civil::Date;
 use crate::calendar::term::{term_end, years_in_office};
 use crate::calendar::{Answer, Fact, Facts, Office, Range, word};
 use saylau_tally::law::Citation;
-use saylau_tally::outcome::Step;
 
 impl Office {
     /// Returns the fact for the start of the term.
@@ -51,7 +50,7 @@ pub(super) fn end_of_office(answer: &mut Answer, facts: &Facts, office: Office) 
     if let Some(fact) = office.ends()
         && let Some(end) = facts.day(fact)
     {
-        answer.steps.push(Step::new(office.citation(), "term-end-given").with("event", word(fact)).with("last", end));
+        answer.steps.push(office.citation().step("term-end-given").with("event", word(fact)).with("last", end));
         return Some(end);
     }
     let Some(began) = facts.day(office.began()) else {
@@ -64,7 +63,9 @@ pub(super) fn end_of_office(answer: &mut Answer, facts: &Facts, office: Office) 
     };
     let end = term_end(began, term.years)?;
     answer.steps.push(
-        Step::new(office.citation(), "term-end")
+        office
+            .citation()
+            .step("term-end")
             .with("event", word(office.began()))
             .with("from", began)
             .with("years", u64::from(term.years.unsigned_abs()))

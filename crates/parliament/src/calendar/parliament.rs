@@ -6,10 +6,9 @@ use jiff::civil::Date;
 use crate::calendar::arithmetic::{CountError, OutOfRange, last_day_before, working_days_after};
 use crate::calendar::office::end_of_office;
 use crate::calendar::president::end_of_powers;
-use crate::calendar::{Answer, Exception, Fact, Facts, Matter, Office, Range, word};
+use crate::calendar::{Answer, Exception, Fact, Facts, Matter, Office, Range, optional_day, word};
 use crate::holidays::Holidays;
 use saylau_tally::law::Citation;
-use saylau_tally::outcome::Step;
 
 /// Art. 63(2): no dissolution in an emergency, in the last six months of the President's term, or within a year after another.
 const NO_DISSOLUTION: Citation = Citation::constitution("63(2)");
@@ -33,14 +32,16 @@ pub(super) fn before_term_end(
     let Some(end) = end_of_office(answer, facts, office) else { return Ok(()) };
     let (last, last_disputed) = last_day_before(end, months)?;
     answer.steps.push(
-        Step::new(answer.citation.clone(), "months-before-the-end")
+        answer
+            .citation
+            .step("months-before-the-end")
             .with("number", u64::from(months.unsigned_abs()))
             .with("term_end", end)
             .with("last", last),
     );
     dispute(answer, last, last_disputed)?;
     let (early, _) = last_day_before(end, 12)?;
-    let reason = Step::new(answer.citation.clone(), "long-before-the-end").with("last", early).with("term_end", end);
+    let reason = answer.citation.step("long-before-the-end").with("last", early).with("term_end", end);
     answer.disputed.push(Exception { range: Range::days(None, Some(early)), reason });
     answer.allowed = Some(Range::days(None, Some(last_disputed)));
     Ok(())
@@ -51,11 +52,9 @@ pub(super) fn before_term_end(
 pub(super) fn senate_election(answer: &mut Answer, facts: &Facts) -> Result<(), CountError> {
     before_term_end(answer, facts, Office::Senate, 2)?;
     let from = Matter::SenateCall.wording().0;
-    if let Some(majilis) = facts.day(Fact::ParliamentElection).filter(|day| *day >= from) {
-        let reason = Step::new(NOT_WITH_THE_MAJILIS, "coincides-with-majilis").with("day", majilis);
+    if let Some(majilis) = optional_day(answer, facts, Fact::ParliamentElection).filter(|day| *day >= from) {
+        let reason = NOT_WITH_THE_MAJILIS.step("coincides-with-majilis").with("day", majilis);
         answer.barred.push(Exception { range: Range::day(majilis), reason });
-    } else if facts.is_unknown(Fact::ParliamentElection) {
-        answer.missing.push(Fact::ParliamentElection);
     }
     Ok(())
 }
@@ -64,9 +63,8 @@ pub(super) fn senate_election(answer: &mut Answer, facts: &Facts) -> Result<(), 
 pub(super) fn by_election(answer: &mut Answer, facts: &Facts) -> Result<(), CountError> {
     let Some(end) = end_of_office(answer, facts, Office::Majilis) else { return Ok(()) };
     let (last, last_disputed) = last_day_before(end, 12)?;
-    let first_barred = last_disputed.tomorrow().map_err(|_| OutOfRange)?;
-    let reason =
-        Step::new(NOT_IN_THE_LAST_YEAR, "last-year-of-the-term").with("from", first_barred).with("term_end", end);
+    let first_barred = last_disputed.tomorrow()?;
+    let reason = NOT_IN_THE_LAST_YEAR.step("last-year-of-the-term").with("from", first_barred).with("term_end", end);
     dispute(answer, last, last_disputed)?;
     answer.steps.push(reason.clone());
     answer.barred.push(Exception { range: Range::days(Some(first_barred), Some(end)), reason });
@@ -77,10 +75,8 @@ pub(super) fn by_election(answer: &mut Answer, facts: &Facts) -> Result<(), Coun
 /// Marks as disputed the days that are lawful when counting forwards but not backwards.
 fn dispute(answer: &mut Answer, last: Date, last_disputed: Date) -> Result<(), OutOfRange> {
     if last < last_disputed {
-        let first = last.tomorrow().map_err(|_| OutOfRange)?;
-        let reason = Step::new(answer.citation.clone(), "end-of-month-disputed")
-            .with("first", first)
-            .with("last", last_disputed);
+        let first = last.tomorrow()?;
+        let reason = answer.citation.step("end-of-month-disputed").with("first", first).with("last", last_disputed);
         answer.disputed.push(Exception { range: Range::days(Some(first), Some(last_disputed)), reason });
     }
     Ok(())
@@ -94,18 +90,18 @@ pub(super) fn regular_session(answer: &mut Answer, facts: &Facts) -> Result<(), 
         return Ok(());
     };
     let year = if day.month() < 7 { day.year() - 1 } else { day.year() };
-    let august = Date::new(year, 8, 31).map_err(|_| OutOfRange)?;
+    let august = Date::new(year, 8, 31)?;
     let first = working_days_after(august, 1, &[], &facts.holidays)?;
     let last = last_working_day_of_june(year + 1, &facts.holidays)?;
-    answer.steps.push(Step::new(REGULAR_SESSION, "regular-session").with("first", first).with("last", last));
+    answer.steps.push(REGULAR_SESSION.step("regular-session").with("first", first).with("last", last));
     answer.allowed = Some(Range::days(Some(first), Some(last)));
     Ok(())
 }
 
 fn last_working_day_of_june(year: i16, holidays: &Holidays) -> Result<Date, CountError> {
-    let mut day = Date::new(year, 6, 30).map_err(|_| OutOfRange)?;
+    let mut day = Date::new(year, 6, 30)?;
     while !holidays.is_working_day(day)? {
-        day = day.yesterday().map_err(|_| OutOfRange)?;
+        day = day.yesterday()?;
     }
     Ok(day)
 }
@@ -123,8 +119,8 @@ fn previous_dissolution(answer: &mut Answer, facts: &Facts) -> Result<(), OutOfR
         note_unknown(answer, facts, Fact::PreviousDissolution);
         return Ok(());
     };
-    let last = previous.checked_add(1.year()).map_err(|_| OutOfRange)?;
-    let reason = Step::new(NO_DISSOLUTION, "year-after-dissolution").with("from", previous).with("last", last);
+    let last = previous.checked_add(1.year())?;
+    let reason = NO_DISSOLUTION.step("year-after-dissolution").with("from", previous).with("last", last);
     answer.barred.push(Exception { range: Range::days(Some(previous), Some(last)), reason });
     Ok(())
 }
@@ -135,7 +131,7 @@ fn emergency(answer: &mut Answer, facts: &Facts) {
         return;
     };
     let ended = facts.day(Fact::EmergencyEnded);
-    let reason = Step::new(NO_DISSOLUTION, "emergency").with("from", began);
+    let reason = NO_DISSOLUTION.step("emergency").with("from", began);
     // Unless its end is known, only its first day is certain.
     let last = if facts.is_unknown(Fact::EmergencyEnded) { Some(began) } else { ended };
     note_unknown(answer, facts, Fact::EmergencyEnded);
@@ -145,8 +141,8 @@ fn emergency(answer: &mut Answer, facts: &Facts) {
 fn last_six_months(answer: &mut Answer, facts: &Facts) -> Result<(), CountError> {
     let Some(end) = end_of_powers(answer, facts)? else { return Ok(()) };
     let (last, last_disputed) = last_day_before(end, 6)?;
-    let first = last_disputed.tomorrow().map_err(|_| OutOfRange)?;
-    let reason = Step::new(NO_DISSOLUTION, "last-six-months").with("from", first).with("term_end", end);
+    let first = last_disputed.tomorrow()?;
+    let reason = NO_DISSOLUTION.step("last-six-months").with("from", first).with("term_end", end);
     answer.barred.push(Exception { range: Range::days(Some(first), Some(end)), reason });
     dispute(answer, last, last_disputed)?;
     Ok(())
@@ -154,7 +150,7 @@ fn last_six_months(answer: &mut Answer, facts: &Facts) -> Result<(), CountError>
 
 fn note_unknown(answer: &mut Answer, facts: &Facts, fact: Fact) {
     if facts.is_unknown(fact) {
-        answer.steps.push(Step::new(answer.citation.clone(), "not-known").with("event", word(fact)));
+        answer.steps.push(answer.citation.step("not-known").with("event", word(fact)));
         answer.missing.push(fact);
     }
 }
@@ -165,9 +161,9 @@ pub(super) fn extend_to_commission_deadline(answer: &mut Answer, facts: &Facts) 
     let Some(allowed) = &mut answer.allowed else { return };
     if let Some(last) = facts.day(Fact::CommissionDeadline) {
         allowed.last = allowed.last.max(Range::day(last).last);
-        answer.steps.push(Step::new(answer.citation.clone(), "commission-deadline").with("last", last));
+        answer.steps.push(answer.citation.step("commission-deadline").with("last", last));
     } else if facts.is_unknown(Fact::CommissionDeadline) {
         answer.may_be_extended = true;
-        answer.flags.push(Step::new(answer.citation.clone(), "commission-may-extend"));
+        answer.flags.push(answer.citation.step("commission-may-extend"));
     }
 }

@@ -4,9 +4,8 @@ use jiff::civil::{Date, Weekday, date};
 
 use crate::calendar::arithmetic::{OutOfRange, nth_weekday};
 use crate::calendar::office::end_of_office;
-use crate::calendar::{Answer, CountError, Exception, Fact, Facts, Office, Range};
+use crate::calendar::{Answer, CountError, Exception, Fact, Facts, Office, Range, optional_day};
 use saylau_tally::law::Citation;
-use saylau_tally::outcome::Step;
 
 /// Art. 41(3): regular elections are held on the first Sunday of December.
 const FIRST_SUNDAY_OF_DECEMBER: Citation = Citation::constitution("41(3)");
@@ -33,12 +32,10 @@ pub(super) fn election(answer: &mut Answer, facts: &Facts) -> Result<(), CountEr
     let Some(end) = end_of_office(answer, facts, Office::President) else { return Ok(()) };
     let day = election_before(end)?;
     if facts.day(Fact::PresidentTookOffice) == Some(TERM_OF_1999) {
-        let resolved = Step::new(FIRST_AFTER_SEVEN_YEARS, "year-resolved-by-the-council");
+        let resolved = FIRST_AFTER_SEVEN_YEARS.step("year-resolved-by-the-council");
         answer.steps.push(resolved.with("from", TERM_OF_1999).with("resolved", RESOLVED).with("day", day));
     }
-    answer
-        .steps
-        .push(Step::new(FIRST_SUNDAY_OF_DECEMBER, "first-sunday-of-december").with("term_end", end).with("day", day));
+    answer.steps.push(FIRST_SUNDAY_OF_DECEMBER.step("first-sunday-of-december").with("term_end", end).with("day", day));
     answer.allowed = Some(Range::day(day));
     Ok(())
 }
@@ -58,17 +55,15 @@ pub(super) fn end_of_powers(answer: &mut Answer, facts: &Facts) -> Result<Option
     }
     let elected = election_before(end)?;
     let day = nth_weekday(elected.year() + 1, 1, 2, Weekday::Wednesday)?;
-    answer.steps.push(Step::new(UNTIL_THE_NEXT, "until-the-next-oath").with("elected", elected).with("day", day));
+    answer.steps.push(UNTIL_THE_NEXT.step("until-the-next-oath").with("elected", elected).with("day", day));
     Ok(Some(day))
 }
 
 /// Excludes the day of a parliamentary election. "Coincide" is interpreted as falling on the same day.
 fn not_with_parliament(answer: &mut Answer, facts: &Facts) {
-    if let Some(parliament) = facts.day(Fact::ParliamentElection) {
-        let reason = Step::new(FIRST_SUNDAY_OF_DECEMBER, "coincides-with-parliament").with("day", parliament);
+    if let Some(parliament) = optional_day(answer, facts, Fact::ParliamentElection) {
+        let reason = FIRST_SUNDAY_OF_DECEMBER.step("coincides-with-parliament").with("day", parliament);
         answer.barred.push(Exception { range: Range::day(parliament), reason });
-    } else if facts.is_unknown(Fact::ParliamentElection) {
-        answer.missing.push(Fact::ParliamentElection);
     }
 }
 
@@ -81,32 +76,31 @@ pub(super) fn oath(answer: &mut Answer, facts: &Facts) -> Result<(), CountError>
         return Ok(());
     };
     if elected != first_sunday_of_december(elected.year())? {
-        answer.not_applicable =
-            Some(Step::new(SECOND_WEDNESDAY_OF_JANUARY, "not-a-regular-election").with("day", elected));
+        answer.not_applicable = Some(SECOND_WEDNESDAY_OF_JANUARY.step("not-a-regular-election").with("day", elected));
         return Ok(());
     }
     let day = nth_weekday(elected.year() + 1, 1, 2, Weekday::Wednesday)?;
     answer.steps.push(
-        Step::new(SECOND_WEDNESDAY_OF_JANUARY, "second-wednesday-of-january").with("elected", elected).with("day", day),
+        SECOND_WEDNESDAY_OF_JANUARY.step("second-wednesday-of-january").with("elected", elected).with("day", day),
     );
     answer.allowed = Some(Range::day(day));
     suspension(answer, facts, day);
-    answer.flags.push(Step::new(Citation::constitution("87(5)"), "akims-end"));
+    answer.flags.push(Citation::constitution("87(5)").step("akims-end"));
     Ok(())
 }
 
 fn suspension(answer: &mut Answer, facts: &Facts, day: Date) {
     let Some(appeal) = facts.day(Fact::CouncilAppeal) else {
         if facts.is_unknown(Fact::CouncilAppeal) {
-            answer.flags.push(Step::new(INAUGURATION_SUSPENDED, "appeal-not-known"));
+            answer.flags.push(INAUGURATION_SUSPENDED.step("appeal-not-known"));
         }
         return;
     };
     let decided = facts.day(Fact::CouncilDecided);
-    let reason = Step::new(INAUGURATION_SUSPENDED, "suspended-by-appeal").with("from", appeal);
+    let reason = INAUGURATION_SUSPENDED.step("suspended-by-appeal").with("from", appeal);
     answer.barred.push(Exception { range: Range::days(Some(appeal), decided), reason });
     if decided.is_none_or(|decided| decided >= day) && appeal <= day {
-        answer.flags.push(Step::new(INAUGURATION_SUSPENDED, "oath-after-suspension-silent"));
+        answer.flags.push(INAUGURATION_SUSPENDED.step("oath-after-suspension-silent"));
     }
 }
 

@@ -4,13 +4,11 @@
 use jiff::ToSpan;
 use jiff::civil::{Date, DateTime};
 
-use crate::calendar::arithmetic::{
-    CountError, Length, OutOfRange, end_of_day, end_of_term, months_passed, working_days_after,
-};
-use crate::calendar::{Answer, Exception, Fact, Facts, Range, known, limit, within, word};
+use crate::calendar::arithmetic::{CountError, Length, end_of_day, end_of_term, months_passed, working_days_after};
+use crate::calendar::{Answer, Exception, Fact, Facts, Range, known, limit, optional_day, within, word};
 use crate::term::first_day_in_session;
 use saylau_tally::law::Citation;
-use saylau_tally::outcome::{Step, Value};
+use saylau_tally::outcome::Value;
 
 /// Art. 61(7): the vote is held not earlier than 48 hours after the call, and the right is used at most twice a year.
 const CONFIDENCE: Citation = Citation::constitution("61(7)");
@@ -31,14 +29,15 @@ pub(super) fn confidence_vote(answer: &mut Answer, facts: &Facts) -> Result<(), 
     let Some(called) = known(answer, facts, Fact::ConfidenceCalled) else { return Ok(()) };
     let first = end_of_term(called, Length::Hours(48), &facts.holidays)?;
     answer.steps.push(
-        Step::new(CONFIDENCE, "not-before-hours")
+        CONFIDENCE
+            .step("not-before-hours")
             .with("event", word(Fact::ConfidenceCalled))
             .with("from", moment(called))
             .with("hours", 48)
             .with("first", moment(first)),
     );
     if facts.moment(Fact::ConfidenceCalled).is_none() {
-        answer.flags.push(Step::new(CONFIDENCE, "time-not-known").with("event", word(Fact::ConfidenceCalled)));
+        answer.flags.push(CONFIDENCE.step("time-not-known").with("event", word(Fact::ConfidenceCalled)));
         answer.missing.push(Fact::ConfidenceCalled);
     }
     answer.allowed = Some(Range { first: Some(first), last: None });
@@ -48,20 +47,10 @@ pub(super) fn confidence_vote(answer: &mut Answer, facts: &Facts) -> Result<(), 
 /// Prohibits a third use within a calendar year. A third use in another calendar year, but within twelve months of the
 /// first, is disputed.
 fn twice_a_year(answer: &mut Answer, facts: &Facts, called: Date) -> Result<(), CountError> {
-    let Some(last) = facts.day(Fact::ConfidenceLast) else {
-        if facts.is_unknown(Fact::ConfidenceLast) {
-            answer.missing.push(Fact::ConfidenceLast);
-        }
-        return Ok(());
-    };
-    let Some(before) = facts.day(Fact::ConfidenceLastButOne) else {
-        if facts.is_unknown(Fact::ConfidenceLastButOne) {
-            answer.missing.push(Fact::ConfidenceLastButOne);
-        }
-        return Ok(());
-    };
-    let year_ends = before.checked_add(1.year()).map_err(|_| OutOfRange)?;
-    let reason = |key| Step::new(CONFIDENCE, key).with("first", before).with("second", last).with("third", called);
+    let Some(last) = optional_day(answer, facts, Fact::ConfidenceLast) else { return Ok(()) };
+    let Some(before) = optional_day(answer, facts, Fact::ConfidenceLastButOne) else { return Ok(()) };
+    let year_ends = before.checked_add(1.year())?;
+    let reason = |key| CONFIDENCE.step(key).with("first", before).with("second", last).with("third", called);
     if before.year() == called.year() {
         answer.barred.push(Exception { range: Range::ALWAYS, reason: reason("third-in-a-year") });
     } else if called <= year_ends {
@@ -81,14 +70,14 @@ pub(super) fn president_signing(answer: &mut Answer, facts: &Facts) -> Result<()
             answer.missing.push(Fact::CouncilDecided);
             return Ok(());
         };
-        answer.flags.push(Step::new(SIGNING_SUSPENDED, "stands-still").with("from", appealed).with("last", decided));
+        answer.flags.push(SIGNING_SUSPENDED.step("stands-still").with("from", appealed).with("last", decided));
         pauses.push((appealed, decided));
     }
     let counted = working_days_after(start.date(), 15, &pauses, &facts.holidays)?;
     // The working days of September are known, because those before it were.
     let last = first_day_in_session(start.date(), counted, &|day| facts.holidays.is_working_day(day).unwrap_or(true));
     if last != counted {
-        answer.flags.push(Step::new(NEXT_SESSION, "over-recess").with("otherwise", counted));
+        answer.flags.push(NEXT_SESSION.step("over-recess").with("otherwise", counted));
     }
     limit(answer, Fact::LawWithPresident, Length::WorkingDays(15), start, end_of_day(last));
     Ok(())
@@ -99,7 +88,7 @@ pub(super) fn president_signing(answer: &mut Answer, facts: &Facts) -> Result<()
 pub(super) fn urgent_council_decision(answer: &mut Answer, facts: &Facts) -> Result<(), CountError> {
     within(answer, facts, Fact::CouncilAppeal, Length::Days(10))?;
     if answer.allowed.is_some() {
-        answer.flags.push(Step::new(URGENT, "shortened-to-ten-days"));
+        answer.flags.push(URGENT.step("shortened-to-ten-days"));
     }
     Ok(())
 }
@@ -115,9 +104,9 @@ pub(super) fn station_count(answer: &mut Answer, facts: &Facts) -> Result<(), Co
     let end = end_of_term(began, Length::Hours(12), &facts.holidays)?;
     answer
         .steps
-        .push(Step::new(COUNT, "within-hours").with("from", moment(began)).with("hours", 12).with("last", moment(end)));
+        .push(COUNT.step("within-hours").with("from", moment(began)).with("hours", 12).with("last", moment(end)));
     if given.is_none() {
-        answer.flags.push(Step::new(COUNT, "closed-at-eight").with("from", moment(began)));
+        answer.flags.push(COUNT.step("closed-at-eight").with("from", moment(began)));
     }
     answer.allowed = Some(Range { first: Some(began), last: Some(end) });
     Ok(())
@@ -129,7 +118,8 @@ pub(super) fn referendum(answer: &mut Answer, facts: &Facts) -> Result<(), Count
     let first = months_passed(decided.date(), 1)?;
     let last = months_passed(decided.date(), 3)?;
     answer.steps.push(
-        Step::new(REFERENDUM, "between-months")
+        REFERENDUM
+            .step("between-months")
             .with("event", word(Fact::ReferendumDecided))
             .with("from", decided.date())
             .with("first", first)

@@ -6,34 +6,20 @@ use jiff::ToSpan;
 use jiff::civil::Date;
 use serde::Deserialize;
 
+use crate::named::named;
 use saylau_tally::law::Edition;
 
-/// An office with a term.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Office {
-    /// The President (Art. 41(1)).
-    President,
-    /// A deputy of the Senate (Art. 50(5)).
-    Senate,
-    /// A deputy of the Majilis (Art. 50(5)).
-    Majilis,
-    /// A deputy of a maslikhat (Art. 86(2)).
-    Maslikhat,
-}
-
-impl Office {
-    /// Every office.
-    pub const ALL: [Self; 4] = [Self::President, Self::Senate, Self::Majilis, Self::Maslikhat];
-
-    /// Returns the name used in files and on the command line, such as `president`.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::President => "president",
-            Self::Senate => "senate",
-            Self::Majilis => "majilis",
-            Self::Maslikhat => "maslikhat",
-        }
+named! {
+    /// An office with a term.
+    pub enum Office {
+        /// The President (Art. 41(1)).
+        President = "president",
+        /// A deputy of the Senate (Art. 50(5)).
+        Senate = "senate",
+        /// A deputy of the Majilis (Art. 50(5)).
+        Majilis = "majilis",
+        /// A deputy of a maslikhat (Art. 86(2)).
+        Maslikhat = "maslikhat",
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::{Composition, CompositionError, Part, PartKind, count, elected, last_of_each, open_seat, sum};
+use super::{Composition, CompositionError, Part, PartKind, elected, last_of_each, open_seat, sum};
 use saylau_tally::law::{Citation, Edition};
 use saylau_tally::outcome::{Determination, Outcome, Step};
 use saylau_tally::text::Id;
@@ -34,7 +34,7 @@ pub fn majilis(
     parts.push(list_seats(edition, lists, &mut parties, &mut flags)?);
     if edition.assembly_seats().value > 0 {
         parts.push(Part::new(PartKind::Assembly, SEATS, edition.assembly_seats().value, 0, 0)?);
-        flags.push(Step::new(SEATS, "assembly-not-counted").with("seats", edition.assembly_seats().value));
+        flags.push(SEATS.step("assembly-not-counted").with("seats", edition.assembly_seats().value));
     }
     Composition::new(parts, parties, flags)
 }
@@ -48,7 +48,7 @@ fn constituencies(
 ) -> Result<Part, CompositionError> {
     let seats = edition.constituency_seats().value;
     let last = last_of_each(rounds);
-    let given = count(last.len())?;
+    let given = last.len() as u64;
     if given > seats {
         return Err(CompositionError::TooMany { kind: PartKind::Constituencies, given, seats });
     }
@@ -63,7 +63,7 @@ fn constituencies(
         }
     }
     if given < seats {
-        flags.push(Step::new(SEATS, "constituencies-missing").with("given", given).with("seats", seats));
+        flags.push(SEATS.step("constituencies-missing").with("given", given).with("seats", seats));
     }
     Part::new(PartKind::Constituencies, SEATS, seats, filled, 0)
 }
@@ -76,7 +76,7 @@ fn list_seats(
 ) -> Result<Part, CompositionError> {
     let seats = edition.list_seats().value;
     let none = |flags: &mut Vec<Step>, key| {
-        flags.push(Step::new(LISTS, key).with("seats", seats));
+        flags.push(LISTS.step(key).with("seats", seats));
         Part::new(PartKind::Lists, SEATS, seats, 0, 0)
     };
     let Some(determination) = lists else { return none(flags, "lists-missing") };
@@ -96,7 +96,7 @@ fn list_seats(
         }
     }
     if vacant > 0 {
-        flags.push(Step::new(LISTS, "list-seats-vacant").with("vacant", vacant));
+        flags.push(LISTS.step("list-seats-vacant").with("vacant", vacant));
     }
     Part::new(PartKind::Lists, SEATS, seats, filled, vacant)
 }

@@ -12,7 +12,7 @@ mod vacancy;
 
 use std::collections::BTreeMap;
 
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 pub use majilis::{Affiliations, majilis};
 pub use registration::{appealed, registration_suspended};
@@ -42,7 +42,7 @@ named! {
 }
 
 /// One part of a Chamber. Each of its seats is filled, vacant or open.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Part {
     /// Which part.
     pub kind: PartKind,
@@ -59,7 +59,7 @@ pub struct Part {
 }
 
 /// The composition of a Chamber.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Composition {
     /// The seats the law gives the Chamber.
     pub total: u64,
@@ -158,7 +158,8 @@ impl Part {
 }
 
 fn step(part: &Part) -> Step {
-    Step::new(part.citation.clone(), "part-of-chamber")
+    part.citation
+        .step("part-of-chamber")
         .with("part", Value::Word(format!("part-{}", part.kind)))
         .with("seats", part.seats)
         .with("filled", part.filled)
@@ -206,15 +207,12 @@ fn open_seat(citation: &Citation, determination: &Determination) -> Step {
         Outcome::Unresolved { .. } => "outcome-unresolved",
         _ => "outcome-not-elected",
     };
-    Step::new(citation.clone(), "seat-open")
+    citation
+        .step("seat-open")
         .with("constituency", Value::Text(determination.constituency.to_string()))
         .with("outcome", Value::Word(outcome.to_owned()))
 }
 
 fn sum(numbers: impl IntoIterator<Item = u64>) -> Result<u64, CompositionError> {
     numbers.into_iter().try_fold(0_u64, u64::checked_add).ok_or(CompositionError::Overflow)
-}
-
-fn count(number: usize) -> Result<u64, CompositionError> {
-    u64::try_from(number).map_err(|_| CompositionError::Overflow)
 }

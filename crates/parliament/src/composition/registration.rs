@@ -22,5 +22,5 @@ pub fn appealed(determination: &Determination) -> Determination {
 /// Returns the flag that registration is suspended in these constituencies.
 pub fn registration_suspended<'a>(constituencies: impl IntoIterator<Item = &'a Id>) -> Step {
     let names: Vec<&str> = constituencies.into_iter().map(Id::as_str).collect();
-    Step::new(SUSPENDED, "registration-suspended").with("constituencies", Value::Text(names.join(", ")))
+    SUSPENDED.step("registration-suspended").with("constituencies", Value::Text(names.join(", ")))
 }

@@ -5,9 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::ToSpan;
 use jiff::civil::Date;
-use serde::{Deserialize, Serialize};
 
-use super::{Composition, CompositionError, Part, PartKind, count, elected, last_of_each, open_seat, sum};
+use super::{Composition, CompositionError, Part, PartKind, elected, last_of_each, open_seat, sum};
 use crate::calendar::arithmetic::last_day_before;
 use crate::calendar::{Office, years_in_office};
 use saylau_tally::law::{Citation, Edition};
@@ -20,7 +19,7 @@ const SEATS: Citation = Citation::constitution("50(2)");
 const HALVES: Citation = Citation::constitution("51(2)");
 
 /// A region of the Senate.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Region {
     /// The region; its college is the constituency of the same identifier.
     pub id: Id,
@@ -68,9 +67,9 @@ pub fn senate_of_elections(
         })
         .collect::<Result<Vec<_>, _>>()?)?;
     let seats =
-        count(regions.len())?.checked_mul(edition.senators_per_region().value).ok_or(CompositionError::Overflow)?;
+        (regions.len() as u64).checked_mul(edition.senators_per_region().value).ok_or(CompositionError::Overflow)?;
     if appointed.is_none() {
-        flags.push(Step::new(SEATS, "appointed-not-known").with("seats", edition.appointed_senators().value));
+        flags.push(SEATS.step("appointed-not-known").with("seats", edition.appointed_senators().value));
     }
     let parts = vec![
         Part::new(PartKind::Colleges, SEATS, seats, filled, 0)?,
@@ -93,7 +92,7 @@ fn in_region<'a>(
             None => flags.push(open_seat(&SEATS, determination)),
             Some(senator) if new.insert(senator) => given = given.checked_add(1).ok_or(CompositionError::Overflow)?,
             Some(senator) => {
-                let step = Step::new(SEATS, "elected-to-both-seats").with("person", senator.clone());
+                let step = SEATS.step("elected-to-both-seats").with("person", senator.clone());
                 flags.push(step.with("region", Value::Text(region.id.to_string())));
             }
         }
@@ -106,7 +105,7 @@ fn in_region<'a>(
 }
 
 /// A renewal of one half of the elected senators.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Renewal {
     /// The day on which the half's term ends.
     pub term_ends: Date,
@@ -146,7 +145,8 @@ pub fn halves_apart(region: &Id, ends: [Date; 2]) -> Option<Step> {
         return None;
     }
     Some(
-        Step::new(HALVES, "halves-not-apart")
+        HALVES
+            .step("halves-not-apart")
             .with("region", Value::Text(region.to_string()))
             .with("first", earlier)
             .with("second", later),

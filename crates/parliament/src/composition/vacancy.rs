@@ -2,8 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use serde::{Deserialize, Serialize};
-
 use saylau_tally::law::Citation;
 use saylau_tally::outcome::Step;
 use saylau_tally::text::Id;
@@ -12,7 +10,7 @@ use saylau_tally::text::Id;
 const NEXT_ON_THE_LIST: Citation = Citation::elections("97-1(5)");
 
 /// The successor to a seat.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Succession {
     /// The next candidate, or `None` if the list is exhausted and the seat stays vacant until the next election.
     pub next: Option<Id>,
@@ -27,8 +25,8 @@ pub struct Succession {
 pub fn next_on_list(list: &[Id], seated: &BTreeSet<Id>, out: &BTreeSet<Id>) -> Succession {
     let next = list.iter().find(|person| !seated.contains(*person) && !out.contains(*person)).cloned();
     let step = match &next {
-        Some(person) => Step::new(NEXT_ON_THE_LIST, "next-on-list").with("person", person.clone()),
-        None => Step::new(NEXT_ON_THE_LIST, "list-exhausted"),
+        Some(person) => NEXT_ON_THE_LIST.step("next-on-list").with("person", person.clone()),
+        None => NEXT_ON_THE_LIST.step("list-exhausted"),
     };
     Succession { next, step }
 }

@@ -3,95 +3,49 @@
 //! They do not bar a candidacy, because the winner gives them up. Each is therefore reported as a flag with its
 //! article.
 
-use serde::{Deserialize, Serialize};
-
 use crate::calendar::Office;
 use crate::eligibility::Person;
+use crate::named::named;
 use saylau_tally::law::Citation;
 use saylau_tally::outcome::{Step, Value};
 
-/// An office or activity that a person has.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Held {
-    /// The President of the Republic.
-    President,
-    /// A deputy of the Senate.
-    Senator,
-    /// A deputy of the Majilis.
-    MajilisDeputy,
-    /// A deputy of a maslikhat other than the one stood for.
-    MaslikhatDeputy,
-    /// A member of the Government.
-    GovernmentMember,
-    /// The Chairperson or a member of the Constitutional Council.
-    CouncilMember,
-    /// A judge.
-    Judge,
-    /// In military service.
-    Military,
-    /// An employee of the bodies of national security.
-    NationalSecurity,
-    /// An employee of the law-enforcement bodies.
-    LawEnforcement,
-    /// Another paid office.
-    PaidOffice,
-    /// Paid teaching, research or other creative work.
-    TeachingOrCreative,
-    /// Entrepreneurial activity.
-    Entrepreneur,
-    /// In a managing body or a supervisory board of a commercial organization.
-    CompanyBoard,
-    /// A member of a political party, or on its list.
-    PartyMember,
+named! {
+    /// An office or activity that a person has.
+    pub enum Held {
+        /// The President of the Republic.
+        President = "president",
+        /// A deputy of the Senate.
+        Senator = "senator",
+        /// A deputy of the Majilis.
+        MajilisDeputy = "majilis-deputy",
+        /// A deputy of a maslikhat other than the one stood for.
+        MaslikhatDeputy = "maslikhat-deputy",
+        /// A member of the Government.
+        GovernmentMember = "government-member",
+        /// The Chairperson or a member of the Constitutional Council.
+        CouncilMember = "council-member",
+        /// A judge.
+        Judge = "judge",
+        /// In military service.
+        Military = "military",
+        /// An employee of the bodies of national security.
+        NationalSecurity = "national-security",
+        /// An employee of the law-enforcement bodies.
+        LawEnforcement = "law-enforcement",
+        /// Another paid office.
+        PaidOffice = "paid-office",
+        /// Paid teaching, research or other creative work.
+        TeachingOrCreative = "teaching-or-creative",
+        /// Entrepreneurial activity.
+        Entrepreneur = "entrepreneur",
+        /// In a managing body or a supervisory board of a commercial organization.
+        CompanyBoard = "company-board",
+        /// A member of a political party, or on its list.
+        PartyMember = "party-member",
+    }
 }
 
 impl Held {
-    /// Every office and activity.
-    pub const ALL: [Self; 15] = [
-        Self::President,
-        Self::Senator,
-        Self::MajilisDeputy,
-        Self::MaslikhatDeputy,
-        Self::GovernmentMember,
-        Self::CouncilMember,
-        Self::Judge,
-        Self::Military,
-        Self::NationalSecurity,
-        Self::LawEnforcement,
-        Self::PaidOffice,
-        Self::TeachingOrCreative,
-        Self::Entrepreneur,
-        Self::CompanyBoard,
-        Self::PartyMember,
-    ];
-
-    /// Returns the name used in files, such as `majilis-deputy`.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::President => "president",
-            Self::Senator => "senator",
-            Self::MajilisDeputy => "majilis-deputy",
-            Self::MaslikhatDeputy => "maslikhat-deputy",
-            Self::GovernmentMember => "government-member",
-            Self::CouncilMember => "council-member",
-            Self::Judge => "judge",
-            Self::Military => "military",
-            Self::NationalSecurity => "national-security",
-            Self::LawEnforcement => "law-enforcement",
-            Self::PaidOffice => "paid-office",
-            Self::TeachingOrCreative => "teaching-or-creative",
-            Self::Entrepreneur => "entrepreneur",
-            Self::CompanyBoard => "company-board",
-            Self::PartyMember => "party-member",
-        }
-    }
-
-    /// Looks up an office or activity by name.
-    pub fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|held| held.name() == name)
-    }
-
     /// Returns whether its holders may not belong to a political party (Art. 23(2)).
     fn excludes_party_membership(self) -> bool {
         matches!(self, Self::Military | Self::NationalSecurity | Self::LawEnforcement | Self::Judge)
@@ -169,7 +123,7 @@ pub(super) fn flags(person: &Person, office: Office) -> Vec<Step> {
 
 fn give_up(person: &Person, barred: impl Fn(Held) -> Option<Citation>) -> Vec<Step> {
     let Some(offices) = &person.offices else {
-        return vec![Step::new(Citation::constitution("33(4)"), "offices-not-known")];
+        return vec![Citation::constitution("33(4)").step("offices-not-known")];
     };
     let mut flags: Vec<Step> = offices
         .iter()
@@ -177,9 +131,11 @@ fn give_up(person: &Person, barred: impl Fn(Held) -> Option<Citation>) -> Vec<St
         .collect();
     if offices.contains(&Held::PartyMember) {
         let keeps_away = offices.iter().filter(|held| held.excludes_party_membership());
-        flags.extend(keeps_away.map(|held| {
-            Step::new(Citation::constitution("23(2)"), "party-membership-barred").with("office", word(*held))
-        }));
+        flags.extend(
+            keeps_away.map(|held| {
+                Citation::constitution("23(2)").step("party-membership-barred").with("office", word(*held))
+            }),
+        );
     }
     flags
 }

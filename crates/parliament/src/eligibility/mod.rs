@@ -21,39 +21,28 @@ mod requirement;
 use std::borrow::Cow;
 
 use jiff::civil::{Date, date};
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 pub use incompatible::Held;
 pub use person::{Field, Person, Service};
 pub use requirement::Requirement;
 
 use crate::calendar::Office;
+use crate::named::named;
 use saylau_tally::law::{Act, Citation};
 use saylau_tally::outcome::Step;
 
-/// Whether a person may stand or vote.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum Verdict {
-    /// Every requirement is known to be met.
-    Eligible,
-    /// A requirement is not met.
-    NotEligible,
-    /// No requirement is known to fail, but some are unknown.
-    CannotBeEstablished,
-    /// The wording in force on the day is not implemented.
-    WordingNotHeld,
-}
-
-impl Verdict {
-    /// Returns the name used in files, such as `not-eligible`.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Eligible => "eligible",
-            Self::NotEligible => "not-eligible",
-            Self::CannotBeEstablished => "cannot-be-established",
-            Self::WordingNotHeld => "wording-not-held",
-        }
+named! {
+    /// Whether a person may stand or vote.
+    pub enum Verdict {
+        /// Every requirement is known to be met.
+        Eligible = "eligible",
+        /// A requirement is not met.
+        NotEligible = "not-eligible",
+        /// No requirement is known to fail, but some are unknown.
+        CannotBeEstablished = "cannot-be-established",
+        /// The wording in force on the day is not implemented.
+        WordingNotHeld = "wording-not-held",
     }
 }
 
@@ -99,7 +88,7 @@ impl Right {
 }
 
 /// Whether one requirement is met.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Check {
     /// The requirement.
     pub requirement: Requirement,
@@ -112,7 +101,7 @@ pub struct Check {
 }
 
 /// The result of examining a candidate or voter.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Examination {
     /// The verdict.
     pub verdict: Verdict,
@@ -198,7 +187,7 @@ pub fn examine(person: &Person, office: Office, on: Date) -> Examination {
     if requirements(office, on).is_some() {
         examination.flags.extend(incompatible::flags(person, office));
     } else if office == Office::President && on >= NEW_CONSTITUTION {
-        examination.flags.push(Step::new(PRESIDENT_SINCE_2026, "president-since-2026"));
+        examination.flags.push(PRESIDENT_SINCE_2026.step("president-since-2026"));
     }
     examination
 }
@@ -232,10 +221,10 @@ fn check_requirements(person: &Person, requirements: Option<Vec<(Citation, Requi
         return Examination { verdict: Verdict::WordingNotHeld, checks: Vec::new(), flags: Vec::new() };
     };
     let checks: Vec<Check> =
-        requirements.into_iter().map(|(citation, requirement)| requirement.check(citation, person, on)).collect();
+        requirements.into_iter().map(|(citation, requirement)| requirement.check(&citation, person, on)).collect();
     let mut flags: Vec<Step> = checks.iter().filter_map(|check| requirement::flag(check, person, on)).collect();
     if person.other_citizenship == Some(true) {
-        flags.push(Step::new(Citation::constitution("10(3)"), "other-citizenship"));
+        flags.push(Citation::constitution("10(3)").step("other-citizenship"));
     }
     Examination { verdict: verdict(&checks), checks, flags }
 }

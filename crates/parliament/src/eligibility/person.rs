@@ -1,13 +1,14 @@
 //! The known facts about a person.
 
 use jiff::civil::Date;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 use crate::eligibility::Held;
+use crate::named::named;
 use saylau_tally::text::Id;
 
 /// The known facts about a candidate or voter. `None` means unknown, and no value is ever assumed.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Person {
     /// Date of birth.
     pub birth: Option<Date>,
@@ -54,7 +55,7 @@ pub struct Person {
 }
 
 /// A length of service.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Service {
     /// Whole years.
     pub years: u64,
@@ -62,90 +63,31 @@ pub struct Service {
     pub months: u64,
 }
 
-/// A field of [`Person`], named like it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "snake_case")]
-#[expect(missing_docs, reason = "the fields of `Person` are documented there")]
-pub enum Field {
-    Birth,
-    Citizen,
-    CitizenByBirth,
-    CitizenSince,
-    StateLanguage,
-    ResidentSince,
-    LivedYears,
-    Region,
-    RegionSince,
-    StandsIn,
-    HigherEducation,
-    Service,
-    LawDegree,
-    LawPractice,
-    JudgeExamination,
-    OtherCitizenship,
-    TermsInRow,
-    Incapable,
-    Confined,
-    Conviction,
-    Offices,
-}
-
-impl Field {
-    /// Every field, in the order of [`Person`].
-    pub const ALL: [Self; 21] = [
-        Self::Birth,
-        Self::Citizen,
-        Self::CitizenByBirth,
-        Self::CitizenSince,
-        Self::StateLanguage,
-        Self::ResidentSince,
-        Self::LivedYears,
-        Self::Region,
-        Self::RegionSince,
-        Self::StandsIn,
-        Self::HigherEducation,
-        Self::Service,
-        Self::LawDegree,
-        Self::LawPractice,
-        Self::JudgeExamination,
-        Self::OtherCitizenship,
-        Self::TermsInRow,
-        Self::Incapable,
-        Self::Confined,
-        Self::Conviction,
-        Self::Offices,
-    ];
-
-    /// Returns the name used in files, such as `citizen_since`.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Birth => "birth",
-            Self::Citizen => "citizen",
-            Self::CitizenByBirth => "citizen_by_birth",
-            Self::CitizenSince => "citizen_since",
-            Self::StateLanguage => "state_language",
-            Self::ResidentSince => "resident_since",
-            Self::LivedYears => "lived_years",
-            Self::Region => "region",
-            Self::RegionSince => "region_since",
-            Self::StandsIn => "stands_in",
-            Self::HigherEducation => "higher_education",
-            Self::Service => "service",
-            Self::LawDegree => "law_degree",
-            Self::LawPractice => "law_practice",
-            Self::JudgeExamination => "judge_examination",
-            Self::OtherCitizenship => "other_citizenship",
-            Self::TermsInRow => "terms_in_row",
-            Self::Incapable => "incapable",
-            Self::Confined => "confined",
-            Self::Conviction => "conviction",
-            Self::Offices => "offices",
-        }
-    }
-
-    /// Looks up a field by name.
-    pub fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|field| field.name() == name)
+named! {
+    /// A field of [`Person`], named like it.
+    #[expect(missing_docs, reason = "the fields of `Person` are documented there")]
+    pub enum Field {
+        Birth = "birth",
+        Citizen = "citizen",
+        CitizenByBirth = "citizen_by_birth",
+        CitizenSince = "citizen_since",
+        StateLanguage = "state_language",
+        ResidentSince = "resident_since",
+        LivedYears = "lived_years",
+        Region = "region",
+        RegionSince = "region_since",
+        StandsIn = "stands_in",
+        HigherEducation = "higher_education",
+        Service = "service",
+        LawDegree = "law_degree",
+        LawPractice = "law_practice",
+        JudgeExamination = "judge_examination",
+        OtherCitizenship = "other_citizenship",
+        TermsInRow = "terms_in_row",
+        Incapable = "incapable",
+        Confined = "confined",
+        Conviction = "conviction",
+        Offices = "offices",
     }
 }
 

@@ -2,14 +2,14 @@
 
 use jiff::ToSpan;
 use jiff::civil::Date;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 use crate::eligibility::{Check, Field, Person, Service};
 use saylau_tally::law::Citation;
 use saylau_tally::outcome::{Step, Value};
 
 /// A requirement for voters or candidates.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Requirement {
     /// A citizen of the Republic (Art. 33(2)).
@@ -49,8 +49,7 @@ pub enum Requirement {
 
 /// The result of a check.
 enum Answer {
-    Met(Step),
-    NotMet(Step),
+    Known { met: bool, step: Step },
     Missing(Vec<Field>),
 }
 
@@ -77,31 +76,37 @@ impl Requirement {
         }
     }
 
-    pub(super) fn check(self, citation: Citation, person: &Person, on: Date) -> Check {
-        let held = match self {
-            Self::Citizen => yes(&citation, person.citizen, Field::Citizen, self),
-            Self::NotIncapable => no(&citation, person.incapable, Field::Incapable, self),
-            Self::NotConfined => no(&citation, person.confined, Field::Confined, self),
-            Self::NoConviction => no(&citation, person.conviction, Field::Conviction, self),
-            Self::CitizenByBirth => yes(&citation, person.citizen_by_birth, Field::CitizenByBirth, self),
-            Self::StateLanguage => yes(&citation, person.state_language, Field::StateLanguage, self),
-            Self::HigherEducation => yes(&citation, person.higher_education, Field::HigherEducation, self),
-            Self::Age(years) => since(&citation, "age", years, person.birth, Field::Birth, on),
-            Self::CitizenFor(years) => citizen_for(&citation, years, person, on),
-            Self::LivedInKazakhstan(years) => lived(&citation, years, person, on),
-            Self::FewerTermsInRow(limit) => terms_in_row(&citation, limit, person.terms_in_row),
-            Self::Service(years) => service(&citation, years, person.service, Field::Service),
-            Self::LawPractice(years) => service(&citation, years, person.law_practice, Field::LawPractice),
-            Self::LawDegree => yes(&citation, person.law_degree, Field::LawDegree, self),
-            Self::JudgeExamination => yes(&citation, person.judge_examination, Field::JudgeExamination, self),
-            Self::ResidentOfRegion(years) => resident_of_region(&citation, years, person, on),
+    pub(super) fn check(self, citation: &Citation, person: &Person, on: Date) -> Check {
+        let expect = |known: Option<bool>, required: bool, field: Field| {
+            let Some(known) = known else { return Answer::Missing(vec![field]) };
+            let met = known == required;
+            let key = if met { "requirement-met" } else { "requirement-not-met" };
+            Answer::Known { met, step: citation.step(key).with("requirement", self.word()) }
         };
-        match held {
-            Answer::Met(step) => Check { requirement: self, met: Some(true), missing: Vec::new(), step },
-            Answer::NotMet(step) => Check { requirement: self, met: Some(false), missing: Vec::new(), step },
+        let answer = match self {
+            Self::Citizen => expect(person.citizen, true, Field::Citizen),
+            Self::NotIncapable => expect(person.incapable, false, Field::Incapable),
+            Self::NotConfined => expect(person.confined, false, Field::Confined),
+            Self::NoConviction => expect(person.conviction, false, Field::Conviction),
+            Self::CitizenByBirth => expect(person.citizen_by_birth, true, Field::CitizenByBirth),
+            Self::StateLanguage => expect(person.state_language, true, Field::StateLanguage),
+            Self::HigherEducation => expect(person.higher_education, true, Field::HigherEducation),
+            Self::Age(years) => since(citation, "age", years, person.birth, Field::Birth, on),
+            Self::CitizenFor(years) => citizen_for(citation, years, person, on),
+            Self::LivedInKazakhstan(years) => lived(citation, years, person, on),
+            Self::FewerTermsInRow(limit) => terms_in_row(citation, limit, person.terms_in_row),
+            Self::Service(years) => service(citation, years, person.service, Field::Service),
+            Self::LawPractice(years) => service(citation, years, person.law_practice, Field::LawPractice),
+            Self::LawDegree => expect(person.law_degree, true, Field::LawDegree),
+            Self::JudgeExamination => expect(person.judge_examination, true, Field::JudgeExamination),
+            Self::ResidentOfRegion(years) => resident_of_region(citation, years, person, on),
+        };
+        match answer {
+            Answer::Known { met, step } => Check { requirement: self, met: Some(met), missing: Vec::new(), step },
             Answer::Missing(missing) => {
                 let fields = missing.iter().map(|field| field.name()).collect::<Vec<_>>().join(", ");
-                let step = Step::new(citation, "requirement-unknown")
+                let step = citation
+                    .step("requirement-unknown")
                     .with("requirement", self.word())
                     .with("fields", Value::Text(fields));
                 Check { requirement: self, met: None, missing, step }
@@ -112,20 +117,6 @@ impl Requirement {
     fn word(self) -> Value {
         Value::Word(format!("requirement-{}", self.name()))
     }
-
-    fn plain(self, citation: &Citation, met: bool) -> Answer {
-        let key = if met { "requirement-met" } else { "requirement-not-met" };
-        let step = Step::new(citation.clone(), key).with("requirement", self.word());
-        if met { Answer::Met(step) } else { Answer::NotMet(step) }
-    }
-}
-
-fn yes(citation: &Citation, known: Option<bool>, field: Field, requirement: Requirement) -> Answer {
-    known.map_or_else(|| Answer::Missing(vec![field]), |known| requirement.plain(citation, known))
-}
-
-fn no(citation: &Citation, known: Option<bool>, field: Field, requirement: Requirement) -> Answer {
-    yes(citation, known.map(|known| !known), field, requirement)
 }
 
 /// Checks whether `years` have passed between a day and `on`. The anniversary itself counts.
@@ -134,12 +125,13 @@ fn since(citation: &Citation, what: &str, years: u8, since: Option<Date>, field:
     let Some(complete) = anniversary(since, years) else { return Answer::Missing(vec![field]) };
     let met = complete <= on;
     let key = format!("{what}-{}", if met { "reached" } else { "not-reached" });
-    let step = Step::new(citation.clone(), &key)
+    let step = citation
+        .step(&key)
         .with("years", u64::from(years))
         .with("since", since)
         .with("complete", complete)
         .with("on", on);
-    if met { Answer::Met(step) } else { Answer::NotMet(step) }
+    Answer::Known { met, step }
 }
 
 /// Returns the anniversary of a day. In a common year, that of 29 February is 28 February.
@@ -159,12 +151,12 @@ fn lived(citation: &Citation, years: u8, person: &Person, on: Date) -> Answer {
     if let Some(lived) = person.lived_years {
         let met = lived >= u64::from(years);
         let key = if met { "lived-years-enough" } else { "lived-years-too-few" };
-        let step = Step::new(citation.clone(), key).with("years", u64::from(years)).with("lived", lived);
-        return if met { Answer::Met(step) } else { Answer::NotMet(step) };
+        let step = citation.step(key).with("years", u64::from(years)).with("lived", lived);
+        return Answer::Known { met, step };
     }
     match since(citation, "residence", years, person.resident_since, Field::ResidentSince, on) {
-        Answer::NotMet(_) => Answer::Missing(vec![Field::LivedYears]),
-        held => held,
+        Answer::Known { met: false, .. } => Answer::Missing(vec![Field::LivedYears]),
+        answer => answer,
     }
 }
 
@@ -172,19 +164,20 @@ fn terms_in_row(citation: &Citation, limit: u8, terms: Option<u64>) -> Answer {
     let Some(terms) = terms else { return Answer::Missing(vec![Field::TermsInRow]) };
     let met = terms < u64::from(limit);
     let key = if met { "terms-below-limit" } else { "terms-at-limit" };
-    let step = Step::new(citation.clone(), key).with("terms", terms).with("limit", u64::from(limit));
-    if met { Answer::Met(step) } else { Answer::NotMet(step) }
+    let step = citation.step(key).with("terms", terms).with("limit", u64::from(limit));
+    Answer::Known { met, step }
 }
 
 fn service(citation: &Citation, years: u8, service: Option<Service>, field: Field) -> Answer {
     let Some(service) = service else { return Answer::Missing(vec![field]) };
     let met = service >= Service { years: u64::from(years), months: 0 };
     let key = if met { "service-enough" } else { "service-too-short" };
-    let step = Step::new(citation.clone(), key)
+    let step = citation
+        .step(key)
         .with("years", u64::from(years))
         .with("served_years", service.years)
         .with("served_months", service.months);
-    if met { Answer::Met(step) } else { Answer::NotMet(step) }
+    Answer::Known { met, step }
 }
 
 /// Checks that the person has lived long enough in the region in which they stand.
@@ -196,10 +189,11 @@ fn resident_of_region(citation: &Citation, years: u8, person: &Person, on: Date)
         );
     };
     if region != stands_in {
-        let step = Step::new(citation.clone(), "region-differs")
+        let step = citation
+            .step("region-differs")
             .with("region", Value::Text(region.to_string()))
             .with("stands_in", Value::Text(stands_in.to_string()));
-        return Answer::NotMet(step);
+        return Answer::Known { met: false, step };
     }
     since(citation, "region", years, person.region_since, Field::RegionSince, on)
 }
@@ -212,5 +206,5 @@ pub(super) fn flag(check: &Check, person: &Person, on: Date) -> Option<Step> {
         return None;
     }
     let key = if birth.day() == on.day() { "birthday-on-the-day" } else { "leap-day-birthday" };
-    Some(Step::new(check.step.citation.clone(), key).with("years", u64::from(years)).with("birth", birth))
+    Some(check.step.citation.step(key).with("years", u64::from(years)).with("birth", birth))
 }

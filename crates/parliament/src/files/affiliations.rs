@@ -10,7 +10,7 @@ use crate::composition::Affiliations;
 use saylau_i18n::message::{ToMessage, msg};
 use saylau_tally::text::Id;
 
-use crate::files::candidates::one_file;
+use crate::files::candidates::read_file;
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::sheet::{Shape, Sheet};
 
@@ -20,7 +20,7 @@ use saylau_sources::sheet::{Shape, Sheet};
 ///
 /// Returns an error for an unreadable file, a missing column, a malformed row or a duplicate option.
 pub fn read_affiliations(path: &Path) -> Result<Affiliations, Error> {
-    let bytes = one_file(path)?;
+    let bytes = read_file(path)?;
     let mut sheet = Sheet::open(&bytes, Shape { delimiter: b',', header_rows: 1 })?;
     let mut columns = [0; 3];
     for (column, header) in columns.iter_mut().zip(["constituency", "option", "party"]) {

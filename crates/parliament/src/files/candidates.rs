@@ -52,30 +52,33 @@ impl Default for CandidateColumns {
 /// Returns an error for an unreadable file, a missing or duplicate column, an unknown header, or a malformed row or
 /// cell.
 pub fn read_candidates(path: &Path, columns: &CandidateColumns) -> Result<Vec<Candidate>, Error> {
-    let bytes = one_file(path)?;
+    let bytes = read_file(path)?;
     let mut sheet = Sheet::open(&bytes, Shape { delimiter: columns.delimiter, header_rows: 1 })?;
     let layout = Layout::new(&sheet, columns)?;
     let mut candidates = Vec::new();
-    loop {
-        let row = match sheet.next_row()? {
-            None => return Ok(candidates),
-            Some(row) => (row.place, row.malformed, row.cells.clone()),
-        };
-        let (place, malformed, cells) = row;
+    while let Some(row) = sheet.next_row()? {
+        let (place, malformed, cells) = (row.place, row.malformed, row.cells.clone());
         if let Some(malformed) = malformed {
             return Err(sheet.bad_row(place, malformed));
         }
         let number = candidates.len() + 1;
         candidates.push(layout.candidate(&sheet, place, &cells, number)?);
     }
+    Ok(candidates)
 }
 
 /// Reads a single file from any location.
-pub(crate) fn one_file(path: &Path) -> Result<Bytes, Error> {
+pub(crate) fn read_file(path: &Path) -> Result<Bytes, Error> {
+    let (folder, name) = open_parent(path)?;
+    folder.read_text(name, &OpenSettings::default())
+}
+
+/// Returns the folder that contains a file, and the file's name.
+pub(crate) fn open_parent(path: &Path) -> Result<(Folder, &str), Error> {
     let name = path.file_name().and_then(|name| name.to_str());
     let name = name.ok_or_else(|| Error::new(ErrorKind::NotAFile, path.display().to_string(), msg!("not-a-file")))?;
     let parent = path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    Folder::open(parent)?.read_text(name, &OpenSettings::default())
+    Ok((Folder::open(parent)?, name))
 }
 
 /// The column of each field.

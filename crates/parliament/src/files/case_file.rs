@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
+use crate::files::candidates::open_parent;
 use crate::holidays::Holidays;
 use crate::procedures::procedure::Evidence;
 use crate::procedures::{Case, Occurrence, PROCEDURES, Table};
@@ -16,8 +17,7 @@ use toml::Spanned;
 use crate::files::facts::{FactsFormat, Moment, TotalsFormat, check_edition, counts};
 use crate::files::votes::source;
 use saylau_manifest::Name;
-use saylau_sources::error::{Error, ErrorKind};
-use saylau_sources::folder::Folder;
+use saylau_sources::error::Error;
 use saylau_sources::toml_text::TomlText;
 
 /// The contents of a case file.
@@ -69,14 +69,16 @@ struct EventFormat {
 
 /// Reads a case file.
 pub fn load_case(path: &Path) -> Result<LoadedCase, Error> {
-    let shown = path.display().to_string();
-    let name = path.file_name().and_then(|name| name.to_str());
-    let name = name.ok_or_else(|| Error::new(ErrorKind::NotAFile, shown.as_str(), msg!("not-a-file")))?;
-    let parent = path.parent().filter(|parent| !parent.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    let bytes = Folder::open(parent)?.read(name)?;
+    let (folder, name) = open_parent(path)?;
+    let bytes = folder.read(name)?;
     let toml = TomlText::new(&bytes.path, &bytes.content)?;
     let format: CaseFormat = toml.parse()?;
-    let procedure = toml.named(&msg!("noun-procedure"), &format.procedure, &tables(), |table: &Table| table.name)?;
+    let procedure = toml.named(
+        &msg!("noun-procedure"),
+        &format.procedure,
+        &PROCEDURES.iter().collect::<Vec<_>>(),
+        |table: &Table| table.name,
+    )?;
     let standing = match (&format.state, &format.since) {
         (Some(state), Some(since)) => {
             check_edition(&toml, format.edition.as_ref(), since)?;
@@ -138,10 +140,6 @@ fn before(
             Err(toml.error_at(state.span(), message).help(msg!("hint-add-before", needed)))
         }
     }
-}
-
-fn tables() -> Vec<&'static Table> {
-    PROCEDURES.iter().collect()
 }
 
 fn holidays(

@@ -208,7 +208,7 @@ pub(super) fn counts(
     let mut counts = Vec::new();
     for (name, totals) in totals {
         let body = toml.named(&msg!("noun-body"), name, BODIES, Body::name)?;
-        let choice = |name: &Spanned<String>| toml.named(&msg!("noun-vote-column"), name, Choice::ALL, Choice::name);
+        let choice = |name: &Spanned<String>| toml.named(&msg!("noun-vote-column"), name, &Choice::ALL, Choice::name);
         counts.push(BodyCount {
             seats: totals.seats.or_else(|| statutory_seats(body, on, totals.total)),
             present: totals.present,

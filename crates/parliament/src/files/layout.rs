@@ -40,7 +40,7 @@ impl Name {
 
 /// The columns of a vote: either one, or a mark column for each choice.
 pub(crate) enum Vote {
-    RowVote(usize),
+    Column(usize),
     Marked(Vec<(Choice, usize)>),
 }
 
@@ -58,13 +58,13 @@ impl Vote {
     pub(crate) fn new(toml: &TomlText, sheet: &Sheet, written: Option<&Spanned<String>>) -> Result<Self, Error> {
         match (optional_column(toml, sheet, written, VOTE)?, marked(sheet)) {
             (None, marked) if !marked.is_empty() => Ok(Self::Marked(marked)),
-            _ => column(toml, sheet, written, VOTE).map(Self::RowVote),
+            _ => column(toml, sheet, written, VOTE).map(Self::Column),
         }
     }
 
     pub(crate) fn read(&self, row: &Row, own: &BTreeMap<String, Choice>) -> RowVote {
         let columns = match self {
-            Self::RowVote(column) => {
+            Self::Column(column) => {
                 return meaning(own, CHOICES, &text(row, *column)).map_or(RowVote::Unclear, RowVote::Choice);
             }
             Self::Marked(columns) => columns,
@@ -85,7 +85,7 @@ impl Vote {
 
     pub(crate) fn column(&self) -> Option<usize> {
         match self {
-            Self::RowVote(column) => Some(*column),
+            Self::Column(column) => Some(*column),
             Self::Marked(_) => None,
         }
     }

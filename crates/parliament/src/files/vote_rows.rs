@@ -221,7 +221,7 @@ pub(crate) fn read_votes(
     let chamber = optional_column(toml, &sheet, columns.chamber.as_ref(), CHAMBER)?;
     let cast_by = optional_column(toml, &sheet, columns.cast_by.as_ref(), CAST_BY)?;
     let bodies = spellings(toml, &msg!("noun-body"), &format.chambers, BODIES, Body::name)?;
-    let choices = spellings(toml, &msg!("noun-vote-column"), &format.choices, Choice::ALL, Choice::name)?;
+    let choices = spellings(toml, &msg!("noun-vote-column"), &format.choices, &Choice::ALL, Choice::name)?;
     let only = match rolls.bodies.as_slice() {
         [roll] => Some(roll.body),
         _ => None,

@@ -77,7 +77,7 @@ pub fn load_vote(dir: &Path) -> Result<LoadedVote, Error> {
 /// Reads the vote that `toml` defines.
 pub(crate) fn load(folder: &Folder, toml: &TomlText) -> Result<LoadedVote, Error> {
     let format: VoteFormat = toml.parse()?;
-    let motion = toml.named(&msg!("noun-motion"), &format.motion, Motion::ALL, Motion::name)?;
+    let motion = toml.named(&msg!("noun-motion"), &format.motion, &Motion::ALL, Motion::name)?;
     check_edition(toml, format.edition.as_ref(), &format.date)?;
     let mut loaded = LoadedVote {
         title: format.title.map(|title| title.0),
@@ -96,9 +96,9 @@ pub(crate) fn load(folder: &Folder, toml: &TomlText) -> Result<LoadedVote, Error
             loaded.read_rows(folder, toml, roll.get_ref(), votes.get_ref())?;
         }
         (None, None) if !format.totals.is_empty() => {}
-        (Some(given), _) if !format.totals.is_empty() => return Err(either(toml, given.span())),
-        (_, Some(given)) if !format.totals.is_empty() => return Err(either(toml, given.span())),
-        _ => return Err(either(toml, format.motion.span())),
+        (Some(given), _) if !format.totals.is_empty() => return Err(totals_or_roll_error(toml, given.span())),
+        (_, Some(given)) if !format.totals.is_empty() => return Err(totals_or_roll_error(toml, given.span())),
+        _ => return Err(totals_or_roll_error(toml, format.motion.span())),
     }
     check_bodies(motion, &loaded.counts)
         .map_err(|error| toml.error_at(format.motion.span(), error.to_message()).help(who_votes(motion)))?;
@@ -122,7 +122,7 @@ impl LoadedVote {
         let mut rolls = read_roll(toml, roll, &roll_bytes, only_body(self.motion))?;
         for roll in &mut rolls.bodies {
             let members: BTreeSet<&Id> = roll.members.iter().collect();
-            roll.seats = statutory_seats(roll.body, self.at.date, u64::try_from(members.len()).unwrap_or(u64::MAX));
+            roll.seats = statutory_seats(roll.body, self.at.date, members.len() as u64);
         }
         let rows = read_votes(toml, votes, &votes_bytes, &rolls)?;
         let own = roll.file.get_ref() == votes.file.get_ref();
@@ -146,7 +146,7 @@ impl LoadedVote {
         self.counts = call.counts;
         self.members = Some(call.members);
         self.count_unlisted(toml, roll, own)?;
-        let aside = u64::try_from(self.set_aside.len()).unwrap_or(u64::MAX);
+        let aside = self.set_aside.len() as u64;
         if !own {
             self.sources.push(source(&roll_bytes, rolls.read, 0));
         }
@@ -154,9 +154,7 @@ impl LoadedVote {
         self.sources.sort();
         Ok(())
     }
-}
 
-impl LoadedVote {
     /// Adds the members who are not listed. Thresholds are based on the total number, and a list that serves as its own
     /// roll may omit absentees.
     fn count_unlisted(&mut self, toml: &TomlText, roll: &RollFormat, own: bool) -> Result<(), Error> {
@@ -199,7 +197,7 @@ fn check_not_secret(toml: &TomlText, motion: Motion, facts: &Facts, votes: &Span
     Err(toml.error_at(votes.span(), message).help(msg!("hint-give-totals")))
 }
 
-fn either(toml: &TomlText, span: std::ops::Range<usize>) -> Error {
+fn totals_or_roll_error(toml: &TomlText, span: std::ops::Range<usize>) -> Error {
     toml.error_at(span, msg!("totals-or-roll-call")).help(msg!("hint-totals-or-roll"))
 }
 

@@ -189,10 +189,7 @@ pub fn diagram<P: Procedure>() -> String {
 
 fn draw_edge<S: Named, E: Named>(text: &mut String, edge: &Edge<S, E>) {
     let (from, event) = (node(edge.from), edge.event.name());
-    let early = match edge.not_before {
-        Some((term, _)) => format!(", not before {term} have passed"),
-        None => String::new(),
-    };
+    let early = edge.not_before.map_or_default(|(term, _)| format!(", not before {term} have passed"));
     let bar = edge.vote.map_or_default(bar_in_words);
     line(text, &format!("{from} --> {}: {event}{bar}{early}, Art. {}", node(edge.to), edge.article));
     if let Some(state) = edge.otherwise {

@@ -36,12 +36,10 @@ pub(super) fn pass<S: Named, E: Named>(
     at: When,
     evidence: &Evidence,
 ) -> Result<Passage<S>, Objection> {
-    let happened =
-        Step::new(Citation::constitution(edge.article), "event-happened").with("event", event_word(edge.event));
     match edge.vote {
         None => {
             let mut steps = check_all(edge, at, evidence)?;
-            steps.push(happened.with("state", state_word(edge.to)));
+            steps.push(event_step(edge, "event-happened").with("state", state_word(edge.to)));
             Ok(Passage { to: edge.to, steps, decision: None })
         }
         Some(Vote::Motion(motion)) => decide_vote(edge, motion, at, evidence),
@@ -76,10 +74,9 @@ fn decide_vote<S: Named, E: Named>(
     at: When,
     evidence: &Evidence,
 ) -> Result<Passage<S>, Objection> {
-    let citation = Citation::constitution(edge.article);
     let decided = chamber::decide_under(motion, edge.conditions, at, &evidence.facts, &evidence.counts);
     let Ok(decision) = decided else {
-        let reason = Step::new(citation, "refused-without-vote").with("event", event_word(edge.event));
+        let reason = event_step(edge, "refused-without-vote");
         return Err(Objection::new(reason.with("motion", Value::Word(format!("motion-{motion}")))));
     };
     let to = match decision.outcome {
@@ -91,12 +88,11 @@ fn decide_vote<S: Named, E: Named>(
             return Err(Objection { steps, decision: Some(Box::new(decision)), open });
         }
     };
-    let step = Step::new(citation, if to == edge.from { "vote-changed-nothing" } else { "event-happened" })
-        .with("event", event_word(edge.event))
+    let step = event_step(edge, if to == edge.from { "vote-changed-nothing" } else { "event-happened" })
         .with("state", state_word(to));
     let mut steps = decision.reasons.clone();
     let failing = edge.failing.filter(|_| decision.outcome == VoteOutcome::NotAdopted);
-    steps.extend(failing.map(|key| Step::new(Citation::constitution(edge.article), &format!("effect-{key}"))));
+    steps.extend(failing.map(|key| Citation::constitution(edge.article).step(&format!("effect-{key}"))));
     steps.push(step);
     Ok(Passage { to, steps, decision: Some(decision) })
 }
@@ -109,23 +105,20 @@ fn decide_referendum<S: Named, E: Named>(
     evidence: &Evidence,
 ) -> Result<Passage<S>, Objection> {
     let mut steps = check_all(edge, at, evidence)?;
-    let citation = || Citation::constitution(edge.article);
-    let figures = evidence.facts.referendum;
-    let fits = |figures: &crate::votes::condition::ReferendumFigures| {
-        figures.took_part <= figures.entitled && figures.votes_for <= figures.took_part
+    let figures = evidence
+        .facts
+        .referendum
+        .filter(|figures| figures.took_part <= figures.entitled && figures.votes_for <= figures.took_part);
+    let figures = figures.ok_or_else(|| Objection::new(event_step(edge, "refused-without-referendum")))?;
+    let compare = |key, part: u64, total: u64| {
+        Citation::constitution(edge.article).step(key).with("part", part).with("total", total).comparing(
+            part,
+            total,
+            Threshold::MAJORITY,
+        )
     };
-    let Some(figures) = figures.filter(fits) else {
-        let reason = Step::new(citation(), "refused-without-referendum").with("event", event_word(edge.event));
-        return Err(Objection::new(reason));
-    };
-    let valid = Step::new(citation(), "referendum-valid")
-        .with("part", figures.took_part)
-        .with("total", figures.entitled)
-        .comparing(figures.took_part, figures.entitled, Threshold::MAJORITY);
-    let adopted = Step::new(citation(), "referendum-adopted")
-        .with("part", figures.votes_for)
-        .with("total", figures.took_part)
-        .comparing(figures.votes_for, figures.took_part, Threshold::MAJORITY);
+    steps.push(compare("referendum-valid", figures.took_part, figures.entitled));
+    steps.push(compare("referendum-adopted", figures.votes_for, figures.took_part));
     let to = if !Threshold::MAJORITY.is_met(figures.took_part, figures.entitled) {
         edge.invalid.unwrap_or(edge.from)
     } else if Threshold::MAJORITY.is_met(figures.votes_for, figures.took_part) {
@@ -133,8 +126,11 @@ fn decide_referendum<S: Named, E: Named>(
     } else {
         edge.otherwise.unwrap_or(edge.from)
     };
-    let last =
-        Step::new(citation(), "event-happened").with("event", event_word(edge.event)).with("state", state_word(to));
-    steps.extend([valid, adopted, last]);
+    steps.push(event_step(edge, "event-happened").with("state", state_word(to)));
     Ok(Passage { to, steps, decision: None })
+}
+
+/// Creates a step about the event of `edge`.
+fn event_step<S, E: Named>(edge: &Edge<S, E>, key: &str) -> Step {
+    Citation::constitution(edge.article).step(key).with("event", event_word(edge.event))
 }

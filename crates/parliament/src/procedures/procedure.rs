@@ -11,7 +11,7 @@
 use std::borrow::Cow;
 
 use jiff::civil::Date;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 pub use super::edge::{Deadline, Edge, Effect, Group, Vote};
 use super::passage::{Objection, Passage, pass};
@@ -19,7 +19,7 @@ use crate::term::{Pause, Term, When, WorkingDay, first_day_in_session};
 use crate::votes::chamber::Decision;
 use crate::votes::condition::{Condition, Facts};
 use crate::votes::motion::Motion;
-use crate::votes::roll::{Body, BodyCount};
+use crate::votes::roll::{BodyCount, word};
 use saylau_tally::law::Citation;
 use saylau_tally::outcome::{Step, Value};
 use saylau_tally::sort::CompactSort;
@@ -79,7 +79,7 @@ pub struct CaseRunner<P: Procedure> {
 }
 
 /// An accepted or refused event, or the expiry of a term.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Entry {
     /// The time. For an expired term, this is the day after its last day.
     pub at: When,
@@ -100,7 +100,7 @@ pub struct Entry {
 }
 
 /// The deadline of the current state.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Due {
     /// The last day.
     pub last_day: Date,
@@ -111,7 +111,7 @@ pub struct Due {
 }
 
 /// A possible next event.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Next {
     /// The event.
     pub event: String,
@@ -128,7 +128,7 @@ pub struct Next {
 }
 
 /// The history, current state and possible next events of a case.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Account {
     /// The procedure.
     pub procedure: String,
@@ -236,7 +236,8 @@ impl<P: Procedure> CaseRunner<P> {
         while let Some(Running { deadline, last_day, .. }) = self.running(working) {
             let (Some(lapse), true) = (deadline.lapse, last_day < date) else { return };
             let after = When::from(last_day.tomorrow().unwrap_or(last_day));
-            let step = Step::new(Citation::constitution(deadline.article), "term-ran-out")
+            let step = Citation::constitution(deadline.article)
+                .step("term-ran-out")
                 .with("last", last_day)
                 .with("state", state_word(lapse));
             let steps = std::iter::once(step).chain(effects_of::<P>(lapse)).collect();
@@ -307,11 +308,12 @@ impl<P: Procedure> CaseRunner<P> {
     /// Reports an event that is late, or timely only because Parliament was in recess.
     fn lateness_step(&self, event: P::Event, date: Date, working: WorkingDay) -> Option<Step> {
         let Running { deadline, last_day, without_recess } = self.running(working)?;
-        let of = |key| Step::new(Citation::constitution(deadline.article), key).with("event", event_word(event));
+        let step = |key| Citation::constitution(deadline.article).step(key).with("event", event_word(event));
         if last_day < date {
-            return Some(of("happened-late").with("last", last_day));
+            return Some(step("happened-late").with("last", last_day));
         }
-        (without_recess < date).then(|| of("term-over-recess").with("last", last_day).with("otherwise", without_recess))
+        (without_recess < date)
+            .then(|| step("term-over-recess").with("last", last_day).with("otherwise", without_recess))
     }
 
     /// Checks that the Chamber that continues a case is the one that started it.
@@ -323,7 +325,6 @@ impl<P: Procedure> CaseRunner<P> {
         match (first, evidence.counts.first().map(|count| count.body)) {
             (Some(first), Some(now)) if first != now => {
                 let reason = self.refusal("refused-other-body", edge.article, edge.event);
-                let word = |body: Body| Value::Word(body.name().to_owned());
                 Err(Objection::new(reason.with("first", word(first)).with("body", word(now))))
             }
             _ => Ok(()),
@@ -339,10 +340,10 @@ impl<P: Procedure> CaseRunner<P> {
             let same = entry.event.as_deref() == Some(edge.event.name()) && entry.at.date.year() == at.date.year();
             same && !entry.refused && !entry.open
         };
-        let told = u64::try_from(self.entries.iter().filter(used).count()).unwrap_or(u64::MAX);
+        let recorded = self.entries.iter().filter(used).count() as u64;
         let stated = evidence.facts.used_this_year;
         // Fewer than two uses do not rule out others before the case started.
-        let used_this_year = stated.map(|stated| stated.max(told)).or((told >= 2).then_some(told));
+        let used_this_year = stated.map(|stated| stated.max(recorded)).or((recorded >= 2).then_some(recorded));
         let facts = Facts { used_this_year, ..evidence.facts.clone() };
         Cow::Owned(Evidence { facts, ..evidence.clone() })
     }
@@ -369,7 +370,7 @@ impl<P: Procedure> CaseRunner<P> {
         if deadline.lapse.is_some() || last_day >= date {
             return None;
         }
-        let step = Step::new(Citation::constitution(deadline.article), "term-ran-out-silently");
+        let step = Citation::constitution(deadline.article).step("term-ran-out-silently");
         Some(step.with("last", last_day).with("state", state_word(self.state)))
     }
 
@@ -394,11 +395,8 @@ impl<P: Procedure> CaseRunner<P> {
         let run = self.entered.iter().rev().take_while(|(state, _)| *state == since || *state == pause).count();
         let stretch = self.entered.get(self.entered.len() - run..)?;
         let start = stretch.iter().find(|(state, _)| *state == since)?.1.date;
-        let pauses = stretch.windows(2).filter_map(|pair| match pair {
-            [(state, from), (_, to)] if *state == pause => Some((from.date, to.date)),
-            _ => None,
-        });
-        Some((start, pauses.collect()))
+        let pauses = stretch.array_windows().filter(|[(state, _), _]| *state == pause);
+        Some((start, pauses.map(|[(_, from), (_, to)]| (from.date, to.date)).collect()))
     }
 
     fn last_entry(&self, state: P::State) -> Option<When> {
@@ -411,7 +409,7 @@ impl<P: Procedure> CaseRunner<P> {
 
     fn refusal(&self, key: &str, article: &str, event: P::Event) -> Step {
         let citation = Citation { article: article.to_owned().into(), ..Citation::constitution("") };
-        Step::new(citation, key).with("event", event_word(event)).with("state", state_word(self.state))
+        citation.step(key).with("event", event_word(event)).with("state", state_word(self.state))
     }
 
     fn refusal_late(&self, event: P::Event, lapse: &Step) -> Step {
@@ -452,7 +450,7 @@ impl<P: Procedure> CaseRunner<P> {
 fn effects_of<P: Procedure>(state: P::State) -> impl Iterator<Item = Step> {
     P::EFFECTS.iter().filter(move |effect| effect.state == state).map(|effect| {
         let citation = Citation { act: effect.act, article: effect.article.into() };
-        Step::new(citation, &format!("effect-{}", effect.key))
+        citation.step(&format!("effect-{}", effect.key))
     })
 }
 

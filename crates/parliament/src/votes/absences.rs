@@ -7,14 +7,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
-use serde::{Deserialize, Serialize};
+use serde::Serialize;
 
 use super::roll::{Body, Choice, Counted, CountedMember};
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 /// How often one member was absent.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Absences {
     /// The body.
     pub body: Body,

@@ -11,9 +11,10 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use super::condition::{Answer, Condition, Fact, Facts};
+use super::condition::{Answer, Condition, Fact, Facts, or_not_stated};
 use super::motion::{Motion, MotionRule, QUORUM, Voters, quorum_at};
 use super::roll::{Body, BodyCount, Choice, DO_NOT_ADD_UP, TotalNumber, word};
+use crate::named::named;
 use crate::term::When;
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::finding::{Finding, Severity};
@@ -22,35 +23,21 @@ use saylau_tally::outcome::{Comparison, Step, Value};
 use saylau_tally::share::Threshold;
 use saylau_tally::sort::CompactSort;
 
-/// The outcome of a vote.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
-#[serde(rename_all = "kebab-case")]
-pub enum VoteOutcome {
-    /// The sitting has its quorum. There was no motion.
-    Quorate,
-    /// The motion is adopted.
-    Adopted,
-    /// The motion is not adopted.
-    NotAdopted,
-    /// Too few members were present: the vote has no effect (Art. 59(5)).
-    NoQuorum,
-    /// A precondition does not hold: the motion could not be put to the vote.
-    Inadmissible,
-    /// The figures do not allow an answer, or the law gives none.
-    Unresolved,
-}
-
-impl VoteOutcome {
-    /// Returns the name used in documents and records.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Quorate => "quorate",
-            Self::Adopted => "adopted",
-            Self::NotAdopted => "not-adopted",
-            Self::NoQuorum => "no-quorum",
-            Self::Inadmissible => "inadmissible",
-            Self::Unresolved => "unresolved",
-        }
+named! {
+    /// The outcome of a vote.
+    pub enum VoteOutcome {
+        /// The sitting has its quorum. There was no motion.
+        Quorate = "quorate",
+        /// The motion is adopted.
+        Adopted = "adopted",
+        /// The motion is not adopted.
+        NotAdopted = "not-adopted",
+        /// Too few members were present: the vote has no effect (Art. 59(5)).
+        NoQuorum = "no-quorum",
+        /// A precondition does not hold: the motion could not be put to the vote.
+        Inadmissible = "inadmissible",
+        /// The figures do not allow an answer, or the law gives none.
+        Unresolved = "unresolved",
     }
 }
 
@@ -170,15 +157,14 @@ pub fn decide_under(
     let rule = motion.rule();
     let ordered = voting(motion, rule.voters, counts)?;
     let vote = Vote { motion, rule: &rule, conditions, at, facts, counts };
-    let vacant = ordered.iter().any(|count| count.whole(TotalNumber::Seats) != count.total);
-    match facts.total_number {
-        Some(of) if vacant => Ok(vote.decide(&ordered, of)),
-        _ if vacant => {
-            let [seats, in_office] = [TotalNumber::Seats, TotalNumber::InOffice].map(|of| vote.decide(&ordered, of));
-            Ok(vote.reconcile(seats, &in_office, &ordered))
-        }
-        _ => Ok(vote.decide(&ordered, TotalNumber::InOffice)),
+    if ordered.iter().all(|count| count.whole(TotalNumber::Seats) == count.total) {
+        return Ok(vote.decide(&ordered, TotalNumber::InOffice));
     }
+    if let Some(base) = facts.total_number {
+        return Ok(vote.decide(&ordered, base));
+    }
+    let [seats, in_office] = TotalNumber::ALL.map(|base| vote.decide(&ordered, base));
+    Ok(vote.reconcile(seats, &in_office, &ordered))
 }
 
 /// Returns the counts of the voting bodies, in the order of [`Body`].
@@ -235,9 +221,15 @@ struct Vote<'a> {
 }
 
 impl Vote<'_> {
-    /// Decides the vote with `of` as the base of every share.
-    fn decide(&self, ordered: &[BodyCount], of: TotalNumber) -> Decision {
-        let mut decision = self.decide_by_rule(ordered, of);
+    /// Decides the vote with `base` as the total number.
+    fn decide(&self, ordered: &[BodyCount], base: TotalNumber) -> Decision {
+        let mut draft = Draft::new(self.rule, ordered, base);
+        draft.check_figures();
+        draft.check_quorum();
+        draft.check_conditions(self);
+        draft.check_bar(self.motion);
+        draft.add_flags(self.motion, self.at);
+        let mut decision = draft.finish(self.motion, self.at);
         // A program that was rejected once is approved unless it is rejected again, even if the vote to approve it
         // fails.
         let again = self.motion == Motion::ProgramApproval && self.facts.program_rejected == Some(true);
@@ -249,25 +241,17 @@ impl Vote<'_> {
         decision
     }
 
-    fn decide_by_rule(&self, ordered: &[BodyCount], of: TotalNumber) -> Decision {
-        let mut draft = Draft::new(self.rule, ordered, of);
-        draft.check_figures();
-        draft.check_quorum();
-        draft.check_conditions(self);
-        draft.check_bar(self.motion);
-        draft.add_flags(self.motion, self.at);
-        draft.finish(self.motion, self.at)
-    }
-
     /// Reconciles the decisions under both total numbers. Equal outcomes stand, with a flag about vacant seats.
     /// Different outcomes raise a question.
     fn reconcile(&self, mut seats: Decision, in_office: &Decision, ordered: &[BodyCount]) -> Decision {
         let vacant = ordered.iter().filter(|count| count.whole(TotalNumber::Seats) != count.total);
         let bar = self.rule.bar.unwrap_or(QUORUM);
-        let least = |whole| bar.least(whole).map_or_else(|| Value::Word("not-stated".to_owned()), Value::Number);
+        let least = |whole| or_not_stated(bar.least(whole));
         let step = |key, count: &BodyCount| {
             let all = count.whole(TotalNumber::Seats);
-            Step::new(self.rule.bar_at(), key)
+            self.rule
+                .bar_at()
+                .step(key)
                 .with("body", word(count.body))
                 .with("seats", all)
                 .with("in_office", count.total)
@@ -296,25 +280,25 @@ impl Vote<'_> {
 
 /// Describes each quorum, threshold or initiative that is met under one total number but not the other.
 fn differing_steps(seats: &Decision, in_office: &Decision, ordered: &[BodyCount]) -> Vec<Step> {
-    let compared = |decision: &Decision| -> Vec<(Step, Comparison)> {
-        decision.steps.iter().filter_map(|step| Some((step.clone(), step.comparison?))).collect()
-    };
-    let pairs = compared(seats).into_iter().zip(compared(in_office));
-    let turned = pairs.filter(|((_, by_seats), (_, by_in_office))| by_seats.met != by_in_office.met);
-    let step = |((step, by_seats), (_, by_in_office)): ((Step, Comparison), (Step, Comparison))| {
-        let body = step.values.get("body").cloned().unwrap_or_else(|| match step.key.as_str() {
-            "condition-fifth-of-parliament" => word(Body::Parliament),
-            _ => ordered.first().map_or_else(|| word(Body::Majilis), |count| word(count.body)),
-        });
-        let least = |of: Comparison| of.bar.least(of.whole).unwrap_or_default();
-        Step::new(step.citation, "total-number-open")
-            .with("body", body)
-            .with("seats", by_seats.whole)
-            .with("in_office", by_in_office.whole)
-            .with("needed_of_seats", least(by_seats))
-            .with("needed_in_office", least(by_in_office))
-    };
-    turned.map(step).collect()
+    let by_seats = seats.steps.iter().filter_map(|step| Some((step, step.comparison?)));
+    let pairs = by_seats.zip(in_office.steps.iter().filter_map(|step| step.comparison));
+    let differing = pairs.filter(|((_, by_seats), by_in_office)| by_seats.met != by_in_office.met);
+    let least = |comparison: Comparison| comparison.bar.least(comparison.whole).unwrap_or_default();
+    differing
+        .map(|((step, by_seats), by_in_office)| {
+            let body = step.values.get("body").cloned().unwrap_or_else(|| match step.key.as_str() {
+                "condition-fifth-of-parliament" => word(Body::Parliament),
+                _ => word(ordered.first().map_or(Body::Majilis, |count| count.body)),
+            });
+            step.citation
+                .step("total-number-open")
+                .with("body", body)
+                .with("seats", by_seats.whole)
+                .with("in_office", by_in_office.whole)
+                .with("needed_of_seats", least(by_seats))
+                .with("needed_in_office", least(by_in_office))
+        })
+        .collect()
 }
 
 /// A decision under construction.
@@ -322,7 +306,7 @@ struct Draft<'a> {
     rule: &'a MotionRule,
     bodies: Vec<BodyDecision>,
     /// The base of the shares.
-    of: TotalNumber,
+    base: TotalNumber,
     steps: Vec<Step>,
     reasons: Vec<Step>,
     flags: Vec<Step>,
@@ -342,7 +326,7 @@ const OBSTACLES: [VoteOutcome; 4] =
 const AS_CALLED: Condition = Condition::Unless(Fact::BeyondTheCall, "59(4)");
 
 impl<'a> Draft<'a> {
-    fn new(rule: &'a MotionRule, counts: &[BodyCount], of: TotalNumber) -> Self {
+    fn new(rule: &'a MotionRule, counts: &[BodyCount], base: TotalNumber) -> Self {
         let body = |count: &BodyCount| BodyDecision {
             count: count.clone(),
             quorum: None,
@@ -354,7 +338,7 @@ impl<'a> Draft<'a> {
         Self {
             rule,
             bodies: counts.iter().map(body).collect(),
-            of,
+            base,
             steps: Vec::new(),
             reasons: Vec::new(),
             flags: Vec::new(),
@@ -366,7 +350,7 @@ impl<'a> Draft<'a> {
 
     fn check_figures(&mut self) {
         for BodyDecision { count, .. } in &self.bodies {
-            let step = |key| Step::new(Citation::constitution(self.rule.article), key).with("body", word(count.body));
+            let step = |key| Citation::constitution(self.rule.article).step(key).with("body", word(count.body));
             let step = if count.is_inconsistent() {
                 self.findings.push(Finding::new(DO_NOT_ADD_UP, Severity::Blocking).with("body", word(count.body)));
                 step(DO_NOT_ADD_UP.name())
@@ -390,16 +374,16 @@ impl<'a> Draft<'a> {
             let count = &body.count;
             let Some(citation) = quorum_at(count.body) else { continue };
             let Some(present) = count.present else {
-                let step = Step::new(citation, "presence-not-stated").with("body", word(count.body));
+                let step = citation.step("presence-not-stated").with("body", word(count.body));
                 self.reasons.push(step.clone());
                 self.steps.push(step);
                 self.obstacles.insert(VoteOutcome::Unresolved);
                 continue;
             };
-            let whole = count.whole(self.of);
-            let step = compare(citation, "presence", count.body, present, whole, QUORUM);
+            let whole = count.whole(self.base);
+            let step = compare(&citation, "presence", count.body, present, whole, QUORUM);
             let hangs =
-                depends_on_doubt(present, whole, QUORUM, count.doubt.perhaps_present(), open_seats(count, self.of));
+                depends_on_doubt(present, whole, QUORUM, count.doubt.perhaps_present(), open_seats(count, self.base));
             let met = QUORUM.is_met(present, whole);
             if hangs || count.is_inconsistent() || count.has_impossible_total() {
                 self.obstacles.insert(VoteOutcome::Unresolved);
@@ -415,7 +399,7 @@ impl<'a> Draft<'a> {
     }
 
     fn check_conditions(&mut self, vote: &Vote) {
-        let whole = |count: &BodyCount| BodyCount { total: count.whole(self.of), ..count.clone() };
+        let whole = |count: &BodyCount| BodyCount { total: count.whole(self.base), ..count.clone() };
         let counts: Vec<BodyCount> = vote.counts.iter().map(whole).collect();
         let mut supposed = Vec::new();
         let called = self.rule.bar.is_some() && self.is_between_sessions(vote.at);
@@ -444,11 +428,11 @@ impl<'a> Draft<'a> {
         let Some(bar) = self.rule.bar else { return };
         let (mut missed, mut open) = (false, false);
         for body in &mut self.bodies {
-            let (count, whole) = (&body.count, body.count.whole(self.of));
+            let (count, whole) = (&body.count, body.count.whole(self.base));
             let key = if self.rule.voters == Voters::Together { "signatures" } else { "bar" };
-            let step = compare(self.rule.bar_at(), key, count.body, count.votes_for, whole, bar);
+            let step = compare(&self.rule.bar_at(), key, count.body, count.votes_for, whole, bar);
             let hangs =
-                depends_on_doubt(count.votes_for, whole, bar, count.doubt.perhaps_for(), open_seats(count, self.of));
+                depends_on_doubt(count.votes_for, whole, bar, count.doubt.perhaps_for(), open_seats(count, self.base));
             let met = bar.is_met(count.votes_for, whole);
             let casting = if met || hangs { None } else { casting_vote(motion, count, whole) };
             // One more vote on either side would break the tie.
@@ -484,21 +468,23 @@ impl<'a> Draft<'a> {
     fn add_flags(&mut self, motion: Motion, at: When) {
         let here = || Citation::constitution(self.rule.article);
         if self.is_between_sessions(at) {
-            self.flags.push(Step::new(Citation::constitution("59(4)"), "outside-the-session").with("date", at.date));
+            self.flags.push(Citation::constitution("59(4)").step("outside-the-session").with("date", at.date));
         }
         if motion == Motion::TreasonAccusation {
-            self.flags.push(Step::new(here(), "accusation-base-reading"));
+            self.flags.push(here().step("accusation-base-reading"));
         }
         for BodyDecision { count, hangs_on_doubt, .. } in &self.bodies {
             if count.body == Body::Maslikhat {
-                self.flags.push(Step::new(here(), "quorum-set-elsewhere"));
+                self.flags.push(here().step("quorum-set-elsewhere"));
             }
-            if count.body == Body::ConstitutionalCouncil && count.abstained.is_some_and(|number| number > 0) {
-                let step = Step::new(Citation::council("33(4)"), "council-abstention");
-                self.flags.push(step.with("abstained", count.abstained.unwrap_or_default()));
+            if count.body == Body::ConstitutionalCouncil
+                && let Some(abstained @ 1..) = count.abstained
+            {
+                let step = Citation::council("33(4)").step("council-abstention");
+                self.flags.push(step.with("abstained", abstained));
             }
             if *hangs_on_doubt {
-                let step = Step::new(here(), "hangs-on-doubt").with("body", word(count.body));
+                let step = here().step("hangs-on-doubt").with("body", word(count.body));
                 let step = step.with("votes", count.doubt.perhaps_for().max(count.doubt.perhaps_present()));
                 self.flags.push(step.clone());
                 self.reasons.push(step);
@@ -535,22 +521,23 @@ impl<'a> Draft<'a> {
 }
 
 /// Returns how many of the total number may not exist. Statutory seats exist regardless of who holds them.
-fn open_seats(count: &BodyCount, of: TotalNumber) -> u64 {
-    match of {
+fn open_seats(count: &BodyCount, base: TotalNumber) -> u64 {
+    match base {
         TotalNumber::Seats => 0,
         TotalNumber::InOffice => count.doubt.seats,
     }
 }
 
 fn last_step(rule: &MotionRule, motion: Motion, outcome: VoteOutcome) -> Step {
-    Step::new(Citation::constitution(rule.article), "vote-outcome")
+    Citation::constitution(rule.article)
+        .step("vote-outcome")
         .with("motion", Value::Word(format!("motion-{motion}")))
         .with("outcome", Value::Word(format!("vote-{}", outcome.name())))
 }
 
 /// Returns a step that lists the missing keys of `[facts]`.
 pub(crate) fn facts_step(article: &'static str, key: &str, facts: &[&str]) -> Step {
-    Step::new(Citation::constitution(article), key).with("facts", Value::Text(facts.join(", ")))
+    Citation::constitution(article).step(key).with("facts", Value::Text(facts.join(", ")))
 }
 
 /// The Chairperson's casting vote and its result.
@@ -579,12 +566,13 @@ fn casting_vote(motion: Motion, count: &BodyCount, whole: u64) -> Option<Casting
         Some(Choice::Against) => ("against", VoteOutcome::NotAdopted),
         // An acting Chairperson of the Council has no casting vote. The vote is repeated with a member who was absent.
         Some(Choice::Absent) if of_council => {
-            let step = Step::new(Citation::council("33(3)"), "vote-is-repeated").with("votes", count.votes_for);
+            let step = Citation::council("33(3)").step("vote-is-repeated").with("votes", count.votes_for);
             return Some(CastingVote { step, outcome: VoteOutcome::Unresolved });
         }
         _ => ("not-stated", VoteOutcome::Unresolved),
     };
-    let step = Step::new(citation, "chairperson-decides")
+    let step = citation
+        .step("chairperson-decides")
         .with("body", word(count.body))
         .with("votes", count.votes_for)
         .with("chairperson", Value::Word(side.to_owned()));
@@ -593,21 +581,21 @@ fn casting_vote(motion: Motion, count: &BodyCount, whole: u64) -> Option<Casting
 
 /// Returns a step that compares a part of the total number with the required minimum. Its key is missed, exact or
 /// exceeded.
-fn compare(citation: Citation, key: &str, body: Body, part: u64, total: u64, bar: Threshold) -> Step {
-    let number = |number: Option<u64>| number.map_or_else(|| Value::Word("not-stated".to_owned()), Value::Number);
+fn compare(citation: &Citation, key: &str, body: Body, part: u64, total: u64, bar: Threshold) -> Step {
     let margin = Margin::new(part, total, bar);
     let side = match margin {
         Some(Margin { short: 0, spare: 0, .. }) => "exact",
         Some(Margin { short: 0, .. }) => "exceeded",
         _ => "missed",
     };
-    let step = Step::new(citation, &format!("{key}-{side}"))
+    let step = citation
+        .step(&format!("{key}-{side}"))
         .with("body", word(body))
         .with("part", part)
         .with("total", total)
-        .with("needed", number(margin.map(|margin| margin.needed)))
-        .with("short", number(margin.map(|margin| margin.short)))
-        .with("spare", number(margin.map(|margin| margin.spare)));
+        .with("needed", or_not_stated(margin.map(|margin| margin.needed)))
+        .with("short", or_not_stated(margin.map(|margin| margin.short)))
+        .with("spare", or_not_stated(margin.map(|margin| margin.spare)));
     step.comparing(part, total, bar)
 }
 

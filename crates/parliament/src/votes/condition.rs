@@ -308,6 +308,10 @@ pub struct Checked {
 }
 
 impl Fact {
+    fn word(self) -> Value {
+        Value::Word(format!("stated-{self}"))
+    }
+
     fn stated(self, facts: &Facts) -> Option<bool> {
         match self {
             Self::PresidentConsents => facts.president_consents,
@@ -471,10 +475,7 @@ impl Condition {
             }
             Self::ThirdOfMajilis => initiative(step, facts, total_of(counts, &[Body::Majilis]), Ratio::ONE_THIRD),
             Self::ThirdOfChamber => initiative(step, facts, counts.first().map(|count| count.total), Ratio::ONE_THIRD),
-            Self::ProposedBy(who, _) => {
-                let named = facts.proposed_by.map(Proposer::name);
-                (with_word(step, "by", named), facts.proposed_by.map(|proposer| who.contains(&proposer)))
-            }
+            Self::ProposedBy(who, _) => proposer(step, facts, |by| who.contains(&by)),
             Self::TwoReadings => with_number(step, "readings", facts.readings, |readings| readings >= 2),
             Self::Concluded(expert, _) => {
                 (with_word(step, "expert", Some(expert.name())), facts.conclusions.get(&expert).copied())
@@ -493,22 +494,14 @@ impl Condition {
             }
             Self::SevenCommittees => with_number(step, "committees", facts.committees, |committees| committees <= 7),
             Self::NotRejected => (step, not_rejected(counts)),
-            Self::Stated(fact, _) => {
-                (step.with("fact", Value::Word(format!("stated-{}", fact.name()))), fact.stated(facts))
-            }
+            Self::Stated(fact, _) => (step.with("fact", fact.word()), fact.stated(facts)),
             Self::Unless(fact, _) => {
                 let stated = fact.stated(facts);
-                let step = step.with("fact", Value::Word(format!("stated-{}", fact.name())));
+                let step = step.with("fact", fact.word());
                 (with_word(step, "stated", stated.map(|yes| if yes { "yes" } else { "no" })), stated.map(|yes| !yes))
             }
-            Self::NotActingPresident => {
-                let step = with_word(step, "by", facts.proposed_by.map(Proposer::name));
-                (step, facts.proposed_by.map(|by| by != Proposer::ActingPresident))
-            }
-            Self::ChairpersonNominated => {
-                let step = with_word(step, "by", facts.proposed_by.map(Proposer::name));
-                (step, facts.proposed_by.map(|by| Some(by) == nominator(counts)))
-            }
+            Self::NotActingPresident => proposer(step, facts, |by| by != Proposer::ActingPresident),
+            Self::ChairpersonNominated => proposer(step, facts, |by| Some(by) == nominator(counts)),
             Self::GovernmentResolution => (step, government_resolution(facts)),
             Self::NotInLastSixMonths => not_in_last_six_months(step, facts, now),
             Self::YearFromDissolution => match facts.last_dissolution {
@@ -552,32 +545,28 @@ fn initiative(step: Step, facts: &Facts, total: Option<u64>, share: Ratio) -> (S
     }
 }
 
+fn proposer(step: Step, facts: &Facts, is_entitled: impl Fn(Proposer) -> bool) -> (Step, Option<bool>) {
+    (with_word(step, "by", facts.proposed_by.map(Proposer::name)), facts.proposed_by.map(is_entitled))
+}
+
+/// Returns `value`, or the word `not-stated` if there is none.
+pub(super) fn or_not_stated(value: Option<impl Into<Value>>) -> Value {
+    value.map_or_else(|| Value::Word("not-stated".to_owned()), Into::into)
+}
+
 fn with_word(step: Step, name: &str, word: Option<&str>) -> Step {
     step.with(name, Value::Word(word.unwrap_or("not-stated").to_owned()))
 }
 
 fn with_number(step: Step, name: &str, number: Option<u64>, met: impl Fn(u64) -> bool) -> (Step, Option<bool>) {
-    match number {
-        Some(number) => (step.with(name, number), Some(met(number))),
-        None => (with_word(step, name, None), None),
-    }
-}
-
-fn with_date(step: Step, name: &str, date: Option<Date>) -> Step {
-    match date {
-        Some(date) => step.with(name, date),
-        None => with_word(step, name, None),
-    }
+    (step.with(name, or_not_stated(number)), number.map(met))
 }
 
 fn commission(step: Step, commission: Option<Commission>) -> (Step, Option<bool>) {
-    let step = [
-        ("senate", commission.map(|commission| commission.senate)),
-        ("majilis", commission.map(|commission| commission.majilis)),
-        ("physicians", commission.map(|commission| commission.physicians)),
-    ]
-    .into_iter()
-    .fold(step, |step, (name, number)| with_number(step, name, number, |_| true).0);
+    let step = step
+        .with("senate", or_not_stated(commission.map(|commission| commission.senate)))
+        .with("majilis", or_not_stated(commission.map(|commission| commission.majilis)))
+        .with("physicians", or_not_stated(commission.map(|commission| commission.physicians)));
     let equal = |it: Commission| it.senate == it.majilis && it.senate > 0 && it.physicians > 0;
     (step, commission.map(equal))
 }
@@ -586,24 +575,21 @@ fn commission(step: Step, commission: Option<Commission>) -> (Step, Option<bool>
 fn within(step: Step, since: Option<Date>, now: When, term: Term) -> (Step, Option<bool>) {
     let last = since.map(|since| term.last_day(since, &[], &|_| true));
     let met = since.zip(last).map(|(since, last)| (since..=last).contains(&now.date));
-    let step = with_date(with_date(step, "since", since), "last", last).with("date", now.date);
+    let step = step.with("since", or_not_stated(since)).with("last", or_not_stated(last)).with("date", now.date);
     (step, met)
 }
 
 /// Checks that the event is after the term.
 fn after(step: Step, since: Option<When>, now: When, term: Term) -> (Step, Option<bool>) {
-    let shown = since.map(|since| since.to_string());
-    let step = match shown {
-        Some(shown) => step.with("since", Value::Text(shown)),
-        None => with_word(step, "since", None),
-    };
+    let step = step.with("since", or_not_stated(since.map(|since| Value::Text(since.to_string()))));
     let step = step.with("moment", Value::Text(now.to_string()));
     (step, since.map(|since| term.has_passed(since, now, &|_| true)))
 }
 
 /// Checks that a delegation lasts at most a year, which ends on the same day of the month.
 fn delegated(step: Step, facts: &Facts) -> (Step, Option<bool>) {
-    let step = with_date(with_date(step, "from", facts.delegated_from), "until", facts.delegated_until);
+    let step =
+        step.with("from", or_not_stated(facts.delegated_from)).with("until", or_not_stated(facts.delegated_until));
     let met = facts
         .delegated_from
         .zip(facts.delegated_until)
@@ -641,7 +627,7 @@ fn not_in_last_six_months(step: Step, facts: &Facts, now: When) -> (Step, Option
     let ends = facts.president_term_ends;
     // As in the calendar, the day on which exactly six months remain is excluded.
     let met = ends.map(|ends| Term::Months(6).last_day(now.date, &[], &|_| true) <= ends);
-    (with_date(step, "ends", ends).with("date", now.date), met)
+    (step.with("ends", or_not_stated(ends)).with("date", now.date), met)
 }
 
 /// Every message key of this module's steps, with the names of its values.

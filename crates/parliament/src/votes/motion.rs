@@ -198,6 +198,11 @@ const fn each(article: &'static str, bar: Threshold) -> MotionRule {
     MotionRule::new(article, Voters::EachChamber, bar)
 }
 
+/// Creates a rule that needs the ordinary majority of Art. 62(5).
+const fn ordinary(article: &'static str, voters: Voters) -> MotionRule {
+    MotionRule::new(article, voters, MAJORITY).bar_in("62(5)")
+}
+
 impl MotionRule {
     const fn new(article: &'static str, voters: Voters, bar: Threshold) -> Self {
         Self { article, voters, bar: Some(bar), bar_act: Act::Constitution, bar_article: article, conditions: &[] }
@@ -281,7 +286,7 @@ impl Motion {
         match self {
             Self::Sitting => MotionRule { bar: None, ..MotionRule::new("59(5)", Voters::AnyChambers, QUORUM) },
             Self::Resolution => MotionRule::new("62(5)", Voters::AnyChambers, MAJORITY),
-            Self::Law => each("61(4)", MAJORITY).bar_in("62(5)").if_all(NEW_DRAFT),
+            Self::Law => ordinary("61(4)", Voters::EachChamber).if_all(NEW_DRAFT),
             Self::MajilisApproval => MotionRule::new("61(4)", MAJILIS, MAJORITY).if_all(NEW_DRAFT),
             Self::SenateApproval | Self::SenateRejection => {
                 MotionRule::new("61(4)", SENATE, MAJORITY).if_all(FROM_MAJILIS)
@@ -298,19 +303,19 @@ impl Motion {
             }
             Self::ConstitutionalLaw => each("62(4)", TWO_THIRDS).if_all(&[Condition::TwoReadings]),
             Self::ConstitutionAmendment => each("53(1)", THREE_QUARTERS).bar_in("62(3)").if_all(AMENDMENT),
-            Self::ReferendumInitiative => each("53(10)", MAJORITY).bar_in("62(5)"),
+            Self::ReferendumInitiative => ordinary("53(10)", Voters::EachChamber),
             Self::ReferendumRefusalOverride => each("91(1)", FOUR_FIFTHS).if_all(REFUSED),
             Self::ObjectionsOverride => each("53(3)", TWO_THIRDS).if_all(&[Condition::MonthFromObjections]),
             Self::Delegation => each("53(4)", TWO_THIRDS).if_all(DELEGATION),
-            Self::Budget => each("53(2)", MAJORITY).bar_in("62(5)"),
-            Self::PrimeMinisterConsent | Self::NationalBankConsent => each("53(5)", MAJORITY).bar_in("62(5)"),
-            Self::ProgramApproval | Self::ProgramRejection => each("53(6)", MAJORITY).bar_in("62(5)"),
+            Self::Budget => ordinary("53(2)", Voters::EachChamber),
+            Self::PrimeMinisterConsent | Self::NationalBankConsent => ordinary("53(5)", Voters::EachChamber),
+            Self::ProgramApproval | Self::ProgramRejection => ordinary("53(6)", Voters::EachChamber),
             Self::ProgramSecondRejection => each("53(6)", TWO_THIRDS).if_all(&[Stated(Fact::ProgramRejected, "53(6)")]),
             Self::NoConfidence => each("53(7)", TWO_THIRDS).if_all(&[Condition::FifthOfParliament]),
             Self::ConfidenceOnDraft => each("61(7)", TWO_THIRDS).bar_in("53(7)").if_all(CONFIDENCE),
-            Self::WarAndPeace => each("53(8)", MAJORITY).bar_in("62(5)"),
-            Self::ArmedForces => each("53(9)", MAJORITY).bar_in("62(5)").if_all(&[ProposedBy(PRESIDENT, "53(9)")]),
-            Self::TreatyRatification => each("54(7)", MAJORITY).bar_in("62(5)").if_all(TREATY),
+            Self::WarAndPeace => ordinary("53(8)", Voters::EachChamber),
+            Self::ArmedForces => ordinary("53(9)", Voters::EachChamber).if_all(&[ProposedBy(PRESIDENT, "53(9)")]),
+            Self::TreatyRatification => ordinary("54(7)", Voters::EachChamber).if_all(TREATY),
             Self::PresidentRelease => each("47(1)", THREE_QUARTERS).if_all(RELEASE),
             Self::TreasonAccusation => MotionRule::new("47(2)", MAJILIS, MAJORITY).if_all(ACCUSATION),
             Self::InvestigationResults => MotionRule::new("47(2)", SENATE, MAJORITY),
@@ -319,32 +324,16 @@ impl Motion {
                 MotionRule::new("57(6)", A_CHAMBER, TWO_THIRDS).if_all(&[Condition::ThirdOfChamber])
             }
             Self::MinisterDischargeAgain => MotionRule::new("57(6)", A_CHAMBER, TWO_THIRDS).if_all(APPEAL_AGAIN),
-            Self::SupremeCourtElection => {
-                MotionRule::new("55(1)", SENATE, MAJORITY).bar_in("62(5)").if_all(&[ProposedBy(PRESIDENT, "55(1)")])
-            }
-            Self::SenateConsent => {
-                MotionRule::new("55(2)", SENATE, MAJORITY).bar_in("62(5)").if_all(&[ProposedBy(PRESIDENT, "55(2)")])
-            }
-            Self::InviolabilityConsent => {
-                MotionRule::new("55(3)", SENATE, MAJORITY).bar_in("62(5)").if_all(INVIOLABILITY)
-            }
-            Self::MaslikhatTermination => {
-                MotionRule::new("55(4)", SENATE, MAJORITY).bar_in("62(5)").if_all(&[Stated(Fact::GroundOfLaw, "86(5)")])
-            }
-            Self::ElectionCommission => {
-                MotionRule::new("56(3)", MAJILIS, MAJORITY).bar_in("62(5)").if_all(&[ProposedBy(PRESIDENT, "56(3)")])
-            }
-            Self::AccountsCommittee => MotionRule::new("57(1)", A_CHAMBER, MAJORITY).bar_in("62(5)"),
-            Self::MandateTermination => MotionRule::new("57(4)", A_CHAMBER, MAJORITY)
-                .bar_in("62(5)")
-                .if_all(&[Stated(Fact::GroundOfLaw, "52(5)")]),
-            Self::DeputyPenalty => {
-                MotionRule::new("52(2)", A_CHAMBER, MAJORITY).bar_in("62(5)").if_all(&[Condition::AbsentMoreThanThrice])
-            }
-            Self::StandingCommittee => {
-                MotionRule::new("60(1)", A_CHAMBER, MAJORITY).bar_in("62(5)").if_all(&[Condition::SevenCommittees])
-            }
-            Self::ImmunityConsent => MotionRule::new("57(4)", A_CHAMBER, MAJORITY).bar_in("62(5)").if_all(IMMUNITY),
+            Self::SupremeCourtElection => ordinary("55(1)", SENATE).if_all(&[ProposedBy(PRESIDENT, "55(1)")]),
+            Self::SenateConsent => ordinary("55(2)", SENATE).if_all(&[ProposedBy(PRESIDENT, "55(2)")]),
+            Self::InviolabilityConsent => ordinary("55(3)", SENATE).if_all(INVIOLABILITY),
+            Self::MaslikhatTermination => ordinary("55(4)", SENATE).if_all(&[Stated(Fact::GroundOfLaw, "86(5)")]),
+            Self::ElectionCommission => ordinary("56(3)", MAJILIS).if_all(&[ProposedBy(PRESIDENT, "56(3)")]),
+            Self::AccountsCommittee => ordinary("57(1)", A_CHAMBER),
+            Self::MandateTermination => ordinary("57(4)", A_CHAMBER).if_all(&[Stated(Fact::GroundOfLaw, "52(5)")]),
+            Self::DeputyPenalty => ordinary("52(2)", A_CHAMBER).if_all(&[Condition::AbsentMoreThanThrice]),
+            Self::StandingCommittee => ordinary("60(1)", A_CHAMBER).if_all(&[Condition::SevenCommittees]),
+            Self::ImmunityConsent => ordinary("57(4)", A_CHAMBER).if_all(IMMUNITY),
             Self::ChairpersonElection => MotionRule::new("58(1)", A_CHAMBER, MAJORITY).if_all(ELECTION),
             Self::ChairpersonRecall => MotionRule::new("58(2)", A_CHAMBER, MAJORITY),
             Self::ExtraordinarySession => MotionRule::new("59(4)", Voters::Together, ONE_THIRD),

@@ -72,22 +72,20 @@ named! {
 }
 
 /// The members of a body in office on the day of the vote.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Roll {
     /// The body.
     pub body: Body,
     /// Its members, each once; vacant seats are not on the roll.
     pub members: Vec<Id>,
     /// The statutory seats, if known. See [`BodyCount::seats`].
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub seats: Option<u64>,
     /// The Chairperson, if the Chairperson has a casting vote (Art. 71(2)).
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub chairperson: Option<Id>,
 }
 
 /// One row of the list of votes.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MemberVote {
     /// The member whose vote it is.
     pub member: Id,
@@ -96,13 +94,10 @@ pub struct MemberVote {
     /// The vote, or `None` if it is not recognised.
     pub choice: Option<Choice>,
     /// Who cast the vote, if stated. A vote cast by anyone but the member is a proxy vote (Art. 52(2)).
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub cast_by: Option<Id>,
     /// The member whose name this may misspell, if it is on no roll and every member with a similar name has a row.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub resembles: Option<Id>,
     /// The location of the row.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
     pub place: Option<Place>,
 }
 
@@ -223,7 +218,7 @@ impl BodyCount {
 }
 
 /// The counts and findings of a list of votes.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RollCall {
     /// One count per roll, in the order of the rolls.
     pub counts: Vec<BodyCount>,
@@ -260,17 +255,11 @@ pub enum Counted {
     NotKnown,
 }
 
-const ROLL_REPEATS: Code = Code::RollRepeatsDeputy;
-const BOTH_CHAMBERS: Code = Code::DeputyInBothChambers;
 /// The code of the finding that a row names somebody who is not on the roll.
 pub const NOT_ON_ROLL: Code = Code::DeputyNotOnRoll;
-const BY_PROXY: Code = Code::VoteByProxy;
-const REPEATED: Code = Code::DeputyRepeated;
-const CONTRADICTED: Code = Code::DeputyVotesDiffer;
 /// The code of the finding that members have no row of their own.
 pub const WITHOUT_VOTE: Code = Code::DeputyWithoutVote;
 pub(super) const DO_NOT_ADD_UP: Code = Code::VotesDoNotAddUp;
-const UNREADABLE: Code = Code::VoteUnreadable;
 
 /// Counts a list of votes against the rolls. `strays` are the rows that name no member or no body.
 ///
@@ -278,8 +267,7 @@ const UNREADABLE: Code = Code::VoteUnreadable;
 /// member whose rows conflict, and all rows of a member of both Chambers (Art. 50(4)). A member without a row counts as
 /// absent, unless an unattributed row may be theirs.
 pub fn count(rolls: &[Roll], rows: &[MemberVote], strays: &[Stray]) -> RollCall {
-    let mut call =
-        RollCall { counts: Vec::new(), members: Vec::new(), findings: Vec::new(), set_aside: BTreeMap::new() };
+    let mut call = RollCall::default();
     for roll in rolls {
         call.check_roll(roll);
     }
@@ -301,7 +289,7 @@ impl RollCall {
         let mut seen = BTreeSet::new();
         for member in &roll.members {
             if !seen.insert(member) {
-                self.findings.push(about(ROLL_REPEATS, Severity::Blocking, roll.body, member));
+                self.findings.push(about(Code::RollRepeatsDeputy, Severity::Blocking, roll.body, member));
             }
         }
     }
@@ -311,7 +299,7 @@ impl RollCall {
         let senators: BTreeSet<&Id> = of(Body::Senate).collect();
         let twice: BTreeSet<&Id> = of(Body::Majilis).filter(|member| senators.contains(member)).collect();
         for member in &twice {
-            self.findings.push(about(BOTH_CHAMBERS, Severity::Blocking, Body::Parliament, member));
+            self.findings.push(about(Code::DeputyInBothChambers, Severity::Blocking, Body::Parliament, member));
         }
         twice
     }
@@ -335,11 +323,11 @@ impl RollCall {
                 strays.push(Stray { body: body.filter(|_| !is_listed(None, &row.member)), choice });
                 self.leave_out(index, row, NOT_ON_ROLL, Severity::Warning);
             } else if twice.contains(&row.member) {
-                self.set_aside.insert(index, BOTH_CHAMBERS.to_string());
+                self.set_aside.insert(index, Code::DeputyInBothChambers.to_string());
             } else if let Some(caster) = caster {
                 // A name that is on no roll may be another spelling of the member's own.
                 strays.extend((!is_listed(None, caster)).then_some(Stray { body, choice }));
-                self.leave_out(index, row, BY_PROXY, Severity::Warning);
+                self.leave_out(index, row, Code::VoteByProxy, Severity::Warning);
             } else {
                 own.entry((row.body, &row.member)).or_default().push(index);
             }
@@ -360,8 +348,9 @@ impl RollCall {
         let mut without = Vec::new();
         for member in &members {
             if twice.contains(member) {
-                let Doubt { votes, present, seats, .. } = tally.doubt;
-                tally.doubt = Doubt { votes: votes + 1, present: present + 1, seats: seats + 1, ..tally.doubt };
+                tally.doubt.votes += 1;
+                tally.doubt.present += 1;
+                tally.doubt.seats += 1;
                 self.list(roll.body, member, Counted::NotKnown, None);
                 continue;
             }
@@ -385,14 +374,16 @@ impl RollCall {
             }
         }
         // A person missing from the roll may hold a seat that appears vacant.
-        let vacant = roll.seats.map_or(0, |seats| seats.saturating_sub(number(members.len())));
-        tally.add_strays(strays, roll.body, vacant.saturating_add(number(without.len())));
+        let vacant = roll.seats.map_or(0, |seats| seats.saturating_sub(members.len() as u64));
+        tally.add_strays(strays, roll.body, vacant.saturating_add(without.len() as u64));
         if !without.is_empty() {
             let missing = Finding::new(WITHOUT_VOTE, Severity::Warning).with("body", word(roll.body));
             self.findings.push(missing.with("deputies", without));
         }
         let chairperson = roll.chairperson.as_ref().and_then(|chair| self.choice_of(chair, roll.body, rows, own));
-        tally.finish(roll, members.len(), chairperson)
+        let Tally { present, votes_for, against, abstained, doubt } = tally;
+        let count = BodyCount::totals(roll.body, members.len() as u64, present, votes_for, against, abstained);
+        BodyCount { seats: roll.seats, chairperson, doubt, ..count }
     }
 
     fn list(&mut self, body: Body, member: &Id, counted: Counted, place: Option<Place>) {
@@ -402,11 +393,11 @@ impl RollCall {
     /// Keeps the first of several equal rows, and excludes conflicting and unreadable ones.
     fn leave_out_unknown(&mut self, rows: &[MemberVote], indices: &[usize], choices: &BTreeSet<Option<Choice>>) {
         let (code, severity, counted) = if choices.contains(&None) {
-            (UNREADABLE, Severity::Blocking, 0)
+            (Code::VoteUnreadable, Severity::Blocking, 0)
         } else if choices.len() > 1 {
-            (CONTRADICTED, Severity::Blocking, 0)
+            (Code::DeputyVotesDiffer, Severity::Blocking, 0)
         } else {
-            (REPEATED, Severity::Warning, 1)
+            (Code::DeputyRepeated, Severity::Warning, 1)
         };
         for index in indices.iter().skip(counted) {
             if let Some(row) = rows.get(*index) {
@@ -424,7 +415,7 @@ impl RollCall {
     fn leave_out(&mut self, index: usize, row: &MemberVote, code: Code, severity: Severity) {
         let mut finding = about(code, severity, row.body, &row.member);
         finding.place.clone_from(&row.place);
-        if let Some(caster) = row.cast_by.as_ref().filter(|_| code == BY_PROXY) {
+        if let Some(caster) = row.cast_by.as_ref().filter(|_| code == Code::VoteByProxy) {
             finding = finding.with("cast_by", Value::Text(caster.to_string()));
         }
         self.findings.push(finding);
@@ -465,29 +456,11 @@ impl Tally {
     fn add_strays(&mut self, strays: &[Stray], of: Body, most: u64) {
         let those = |may: fn(Choice) -> bool| {
             let of_body = strays.iter().filter(|stray| stray.body.is_none_or(|body| body == of));
-            number(of_body.filter(|stray| stray.choice.is_none_or(may)).count()).min(most)
+            most.min(of_body.filter(|stray| stray.choice.is_none_or(may)).count() as u64)
         };
         self.doubt.stray_votes = those(|choice| choice == Choice::For);
         self.doubt.stray_present = those(|choice| choice != Choice::Absent);
     }
-
-    fn finish(self, roll: &Roll, members: usize, chairperson: Option<Choice>) -> BodyCount {
-        BodyCount {
-            body: roll.body,
-            total: number(members),
-            seats: roll.seats,
-            present: Some(self.present),
-            votes_for: self.votes_for,
-            against: Some(self.against),
-            abstained: Some(self.abstained),
-            chairperson,
-            doubt: self.doubt,
-        }
-    }
-}
-
-fn number(of: usize) -> u64 {
-    u64::try_from(of).unwrap_or(u64::MAX)
 }
 
 fn about(code: Code, severity: Severity, body: Body, member: &Id) -> Finding {
@@ -495,6 +468,6 @@ fn about(code: Code, severity: Severity, body: Body, member: &Id) -> Finding {
 }
 
 /// Returns the vocabulary word for a body.
-pub(super) fn word(body: Body) -> Value {
+pub(crate) fn word(body: Body) -> Value {
     Value::Word(body.name().to_owned())
 }
