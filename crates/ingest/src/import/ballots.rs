@@ -1,6 +1,5 @@
 //! Reads files of ballots, in one pass that groups equal rows.
 
-use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_sources::ballots::groups::{Grouping, Groups, MAX_PATTERNS, Summary, VoterColumn, pattern, plain_weight};
@@ -28,15 +27,16 @@ pub(crate) fn read(tables: &mut [&mut Table], options: &Options, digests: Digest
     let patterns: BTreeSet<_> = (0..tables.len()).flat_map(|input| &grouped.groups.summary(input).patterns).collect();
     for (input, table) in tables.iter_mut().enumerate() {
         let (groups, text) = grouped.groups.of(input);
+        let summary = grouped.groups.summary(input);
         let coded = table.parse(&text[..])?;
         // A group whose cells are all omitted is an empty line, not a row.
         let mut index = 0;
-        let rank_column = |row: usize| {
+        let group_of = |row: usize| {
             let start = coded.starts().index_at(row);
             index += groups[index + 1..].iter().take_while(|group| group.start <= start).count();
             (groups[index].rows, groups[index].lowest)
         };
-        let (counts, lowest): (Vec<u64>, _) = (0..coded.len()).map(rank_column).unzip();
+        let (counts, lowest): (Vec<u64>, _) = (0..coded.len()).map(group_of).unzip();
         let grouping = &grouped.files[input].grouping;
         let apart: Vec<usize> = grouping.left_out.iter().copied().chain(grouping.number).collect();
         table.dropped.clear();
@@ -45,9 +45,9 @@ pub(crate) fn read(tables: &mut [&mut Table], options: &Options, digests: Digest
         table.apply_filters();
         mark_notes(table, &apart);
         if let Some(column) = grouping.weight {
-            take_weights(table, column, grouped.groups.summary(input));
+            take_weights(table, column, summary);
         }
-        let is_regular = patterns.len() < 2 || grouped.groups.summary(input).patterns.len() >= MAX_PATTERNS;
+        let is_regular = patterns.len() < 2 || summary.patterns.len() >= MAX_PATTERNS;
         let unknown: Vec<usize> = apart
             .into_iter()
             .filter(|column| !take_reduced(table, *column, (&grouped.groups, input), is_regular))
@@ -88,9 +88,12 @@ fn ballot_file(table: &Table) -> BallotFile {
         voter: table.column(Role::Voter).filter(is_free).map(|column| VoterColumn { column, parse: plain_address }),
     };
     // The engine takes the width of a table without a header from its first row.
-    let end = memchr::memchr(b'\n', &head.text[head.data.1..]).filter(|_| head.header.is_empty());
-    let end =
-        if head.header.is_empty() { end.map_or(head.text.len(), |end| head.data.1 + end + 1) } else { head.data.1 };
+    let start = head.data.1;
+    let end = if head.header.is_empty() {
+        memchr::memchr(b'\n', &head.text[start..]).map_or(head.text.len(), |end| start + end + 1)
+    } else {
+        start
+    };
     let mut content = Vec::new();
     if head.read_as.is_none() && head.has_byte_order_mark {
         content.extend(saylau_sources::sheet::BYTE_ORDER_MARK);
@@ -112,8 +115,11 @@ fn mark_notes(table: &mut Table, apart: &[usize]) {
     let holds_votes =
         |role| matches!(role, Role::Choice | Role::Party | Role::Option | Role::Rank | Role::Preference | Role::Score);
     let votes = table.columns_where(holds_votes);
-    if let (Some(&column), Some(header), true) = (votes.first(), table.head.header.last(), table.width() > 1) {
-        let header = header.cells.get(column).cloned().unwrap_or_default();
+    if let Some(&column) = votes.first()
+        && let Some(header) = table.head.header.last()
+        && table.width() > 1
+    {
+        let header = header.cell(column).to_owned();
         if mark(&header).is_none()
             && !words::is_answer(&header)
             && !table.dropped.values().flatten().any(|cell| *cell == header)
@@ -122,15 +128,15 @@ fn mark_notes(table: &mut Table, apart: &[usize]) {
             table.exclude(column, RowKind::Note, |cell| cell == header);
         }
     }
-    let is_alone = |table: &Table, row: usize| (1..table.width()).all(|column| table.rows.cell(row, column).is_empty());
+    let is_alone = |table: &Table, row: usize| (1..table.width()).all(|column| table.cell(row, column).is_empty());
     let is_signature =
-        |row: &usize| !votes.contains(&0) && is_alone(table, *row) && words::has(table.rows.cell(*row, 0), "signer");
+        |row: &usize| !votes.contains(&0) && is_alone(table, *row) && words::has(table.cell(*row, 0), "signer");
     let signatures: Vec<String> =
-        table.counted.iter().filter(is_signature).map(|row| table.rows.cell(row, 0).to_owned()).collect();
+        table.counted.iter().filter(is_signature).map(|row| table.cell(row, 0).to_owned()).collect();
     table.exclude(0, RowKind::Note, |cell| signatures.iter().any(|signature| signature == cell));
 
     // An empty row is not a blank ballot if every ballot has a number or a station.
-    let is_empty = |row: usize| table.rows.cell(row, 0).is_empty() && is_alone(table, row);
+    let is_empty = |row: usize| table.cell(row, 0).is_empty() && is_alone(table, row);
     let empty: Vec<usize> = (0..table.rows.len()).filter(|row| is_empty(*row)).collect();
     let is_always_filled = |column: &usize| !table.has_empty(*column);
     let keys = table.columns_where(|role| role.is_place() || matches!(role, Role::Ballot | Role::Time | Role::Contest));
@@ -152,16 +158,15 @@ fn mark_notes(table: &mut Table, apart: &[usize]) {
 /// Fetches a column's summary from the grouping pass, and returns `false` if there is none. `is_regular` means that the
 /// ballot numbers share one pattern or are random.
 fn take_reduced(table: &mut Table, column: usize, (groups, input): (&Groups, usize), is_regular: bool) -> bool {
-    let owned = |text: &str, rows| Value { text: Cow::Owned(text.to_owned()), rows };
     let values: Vec<Value<'static>> = match table.roles[column] {
         Some(Role::Ballot) if is_regular && table.filled(column).len() < 2 => {
-            table.values(column).iter().map(|value| owned(&value.text, value.rows)).collect()
+            table.values(column).iter().map(|value| Value::owned(&value.text, value.rows)).collect()
         }
         Some(Role::Time) if table.dropped.is_empty() => {
-            groups.days(input, column).map(|(day, rows)| owned(day, rows)).collect()
+            groups.days(input, column).map(|(day, rows)| Value::owned(day, rows)).collect()
         }
         Some(Role::Voter) if table.dropped.is_empty() && table.column(Role::Voter) == Some(column) => {
-            vec![owned("0", groups.summary(input).voters)]
+            vec![Value::owned("0", groups.summary(input).voters)]
         }
         _ => return false,
     };
@@ -176,7 +181,7 @@ fn take_weights(table: &mut Table, column: usize, summary: &Summary) {
     let plain = BTreeMap::from_iter(&summary.weights).into_iter().map(|(weight, rows)| (weight.to_string(), *rows));
     let others = table.values(column).into_iter().filter(|value| value.text != "1");
     let all = plain.chain(others.map(|value| (value.text.into_owned(), value.rows)));
-    let values = all.map(|(text, rows)| Value { text: Cow::Owned(text), rows }).collect();
+    let values = all.map(|(text, rows)| Value::owned(&text, rows)).collect();
     table.reduced.insert(column, values);
 }
 
@@ -224,10 +229,7 @@ fn reduce(table: &mut Table, columns: &[usize]) -> Result<(), Error> {
     }
     for (column, known) in columns.iter().zip(all) {
         let is_time = table.roles[*column] == Some(Role::Time);
-        let value = |(cell, rows): (String, u64)| Value {
-            text: Cow::Owned(if is_time { day_part(&cell).to_owned() } else { cell }),
-            rows,
-        };
+        let value = |(cell, rows): (String, u64)| Value::owned(if is_time { day_part(&cell) } else { &cell }, rows);
         table.reduced.insert(*column, known.into_values().map(value).collect());
     }
     Ok(())

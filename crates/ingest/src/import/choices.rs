@@ -122,6 +122,11 @@ impl DraftChoices {
         matches!(self.kind, Kind::MajilisList | Kind::KurultaiList) || self.rule == Some(Rule::PartyList)
     }
 
+    /// Returns `true` if each voter is stated to have more than one vote.
+    pub(crate) fn has_several_votes(&self) -> bool {
+        self.votes_each.is_some_and(|each| each > 1)
+    }
+
     /// Returns `true` if ranked ballots are counted in rounds.
     pub fn is_ranked(&self) -> bool {
         self.rule.is_some_and(Rule::is_ranked)

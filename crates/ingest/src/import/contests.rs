@@ -1,6 +1,6 @@
 //! Sorts the rows of all tables into contests and rounds.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
 
 use rustc_hash::FxHashMap;
@@ -12,7 +12,7 @@ use saylau_tally::election::Role as OptionRole;
 use super::paper::{Meaning, Paper, is_mixed_case, kazakh_letters, key};
 use super::table::Table;
 use super::votes::Vote;
-use super::{Answer, Argument, ImportError, Request, Role, Shape, places, words};
+use super::{Answer, Argument, ImportError, Request, Role, Shape, group_by, places, words};
 use crate::checks::{Asker, Check, listed};
 use crate::row_set::RowSet;
 use saylau_tally::{Kind, Rule};
@@ -45,7 +45,7 @@ pub(crate) struct Part<'t> {
 
 impl Part<'_> {
     pub(crate) fn contains_ballots(&self) -> bool {
-        self.table.shape == Some(Shape::Ballots)
+        self.table.contains_ballots()
     }
 
     /// Returns the columns that distinguish protocols: the station and the version.
@@ -61,10 +61,26 @@ impl Part<'_> {
         }
     }
 
+    /// Returns the labels that have this meaning, as they are written.
+    pub(crate) fn labels_for(&self, meaning: Meaning) -> impl Iterator<Item = &String> {
+        let own = self.labels.iter().filter(move |(_, (own, _))| *own == meaning);
+        own.map(|(label, _)| &self.vote.labels[*label])
+    }
+
     /// Returns the names of the candidates and lists that have votes.
     pub(crate) fn contenders(&self) -> impl Iterator<Item = &str> {
         let with_votes = self.labels.iter().filter(|(_, (_, votes))| *votes > 0);
         with_votes.filter_map(|(label, _)| self.name(*label)).filter(|name| is_contender(name))
+    }
+
+    /// Returns the distinct cells of a column, each with its first row.
+    pub(crate) fn cells(&self, column: usize) -> Vec<(&str, usize)> {
+        places::distinct(self, &self.table.rows.columns[column])
+    }
+
+    /// Returns `true` if some row has a cell in a column.
+    pub(crate) fn is_filled(&self, column: usize) -> bool {
+        self.rows.iter().any(|row| !self.table.cell(row, column).is_empty())
     }
 
     /// Returns the file and line where a label first occurs.
@@ -73,7 +89,7 @@ impl Part<'_> {
             return self.table.header_place();
         }
         let row = self.rows.iter().find(|row| self.vote.entries(*row).any(|(own, _)| own == label));
-        row.map_or_else(|| self.table.head.name.clone(), |row| self.table.place(row))
+        row.map_or_else(|| self.table.name(), |row| self.table.place(row))
     }
 }
 
@@ -118,6 +134,19 @@ pub(crate) struct Contest<'t> {
     pub seats: Option<u64>,
 }
 
+impl Contest<'_> {
+    /// Creates an empty contest for an election with one vote. That of the Majilis is then for lists.
+    pub(super) fn single_vote(request: &Request) -> Self {
+        let kind = if request.choices.kind == Kind::Majilis { Kind::MajilisList } else { request.choices.kind };
+        Self { kind, is_for_lists: request.choices.is_for_lists() || kind == Kind::MajilisList, ..Self::default() }
+    }
+
+    /// Returns `true` if the ballot papers come from the user or from the first round.
+    pub(super) fn has_known_papers(&self) -> bool {
+        self.is_paper_given || self.follows.is_some()
+    }
+}
+
 /// Returns whether a cell names the runoff or the first round, or `None` if it names neither.
 pub(crate) fn is_runoff(cell: &str) -> Option<bool> {
     let cell = cell.trim_end_matches(".0");
@@ -134,9 +163,8 @@ pub(crate) fn find<'t>(
 ) -> Result<Vec<Contest<'t>>, ImportError> {
     let mut parts: Vec<Part> = tables
         .iter()
-        .flat_map(|table| &table.votes)
-        .zip(tables.iter().flat_map(|table| table.votes.iter().map(move |_| table)))
-        .flat_map(|(vote, table)| split(table, vote, paper, asker))
+        .flat_map(|table| table.votes.iter().map(move |vote| (table, vote)))
+        .flat_map(|(table, vote)| split(table, vote, paper, asker))
         .collect();
     if let Some(wanted) = &request.reading.contest {
         select(&mut parts, wanted)?;
@@ -145,20 +173,21 @@ pub(crate) fn find<'t>(
     let (runoffs, firsts): (Vec<Part>, Vec<Part>) = parts.into_iter().partition(|part| part.is_runoff);
     let is_lone_runoff = firsts.is_empty();
     let (firsts, runoffs) = if is_lone_runoff { (runoffs, firsts) } else { (firsts, runoffs) };
-    let mut contests = if request.choices.has_both_votes(request.law()) {
+    let mut contests = if request.has_both_votes() {
         by_vote(firsts, request, paper, asker)
     } else {
         by_title(firsts, request, asker)
     };
-    for contest in &mut contests {
-        contest.is_runoff = is_lone_runoff;
-        contest.title = if is_lone_runoff { Some(msg!("title-second-round")) } else { contest.title.take() };
+    if is_lone_runoff {
+        for contest in &mut contests {
+            (contest.is_runoff, contest.title) = (true, Some(msg!("title-second-round")));
+        }
     }
     add_runoffs(&mut contests, runoffs, request, asker);
     asker.finish()?;
+    let count = contests.iter().filter(|contest| contest.follows.is_none()).count();
     for index in 0..contests.len() {
-        let (count, (earlier, rest)) =
-            (contests.iter().filter(|contest| contest.follows.is_none()).count(), contests.split_at_mut(index));
+        let (earlier, rest) = contests.split_at_mut(index);
         let contest = &mut rest[0];
         let first = contest.follows.map(|first| &earlier[first]);
         contest.is_ranked = contest.parts.iter().any(|part| part.vote.question.is_ranked());
@@ -176,7 +205,7 @@ fn split<'t>(table: &'t Table, vote: &'t Vote, paper: &Paper, asker: &mut Asker)
     let (contest, round) = (table.columns(Role::Contest), table.column(Role::Round));
     let is_status = |column: &usize| {
         matches!(table.roles[*column], None | Some(Role::Status))
-            && table.shape == Some(Shape::Ballots)
+            && table.contains_ballots()
             && table.filled(*column).iter().any(|value| paper.is_invalid(&value.text))
     };
     let status = (0..table.width()).filter(|column| !table.reduced.contains_key(column)).find(is_status);
@@ -192,31 +221,25 @@ fn split<'t>(table: &'t Table, vote: &'t Vote, paper: &Paper, asker: &mut Asker)
     let (mut part_of, mut known) = (vec![None; keys.values.len()], FxHashMap::default());
     for row in &table.counted {
         let index = *part_of[keys.code(row)].get_or_insert_with(|| {
-            let named = round.map(|column| table.rows.cell(row, column));
-            let is_second =
-                named.map_or(Some(false), |cell| is_runoff(paper.renamed(cell).unwrap_or(cell))).unwrap_or_else(|| {
-                    let cell = named.unwrap_or_default();
+            let is_second = round.map(|column| table.cell(row, column)).is_some_and(|cell| {
+                is_runoff(paper.respelt(cell)).unwrap_or_else(|| {
                     let answers = [
                         Answer::new([Argument::same(cell, "1")], msg!("choice-first-round")),
                         Answer::new([Argument::same(cell, "2")], msg!("choice-runoff")),
                     ];
                     asker.ask(Check::Rounds, table.place(row), msg!("ask-which-round", cell), answers);
                     false
-                });
+                })
+            });
             for column in &contest {
                 check_title(table, row, *column, asker);
             }
-            let title = paper
-                .renamed(titles.cell(row))
-                .filter(|_| titles.cell(row).parse::<u64>().is_err())
-                .unwrap_or(titles.cell(row));
+            let title = paper.respelt_place(titles.cell(row));
             let title = [title, &vote.title].into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join("/");
-            let (is_runoff, is_spoilt) = (
-                is_second || table.is_runoff,
-                status.is_some_and(|column| paper.is_invalid(table.rows.cell(row, column))),
-            );
+            let (is_runoff, is_spoilt) =
+                (is_second || table.is_runoff, status.is_some_and(|column| paper.is_invalid(table.cell(row, column))));
             let index = *known
-                .entry((key(&title), is_runoff, is_spoilt, constituency.map(|column| table.rows.cell(row, column))))
+                .entry((key(&title), is_runoff, is_spoilt, constituency.map(|column| table.cell(row, column))))
                 .or_insert(parts.len());
             if index == parts.len() {
                 let (selection, rows, labels, station, within) = Default::default();
@@ -237,7 +260,7 @@ fn split<'t>(table: &'t Table, vote: &'t Vote, paper: &Paper, asker: &mut Asker)
             }
             for column in columns.iter().filter(|column| **column < table.width()) {
                 let (cells, cell) =
-                    (parts[index].selection.entry(*column).or_default(), table.rows.cell(row, *column).to_owned());
+                    (parts[index].selection.entry(*column).or_default(), table.cell(row, *column).to_owned());
                 cells.extend((!cells.contains(&cell)).then_some(cell));
             }
             index
@@ -276,7 +299,7 @@ fn add_labels(parts: &mut [Part], constituency: Option<usize>, paper: &Paper) {
                 let label = if is_joined { &vote.labels[label].replace('/', " ") } else { &vote.labels[label] };
                 paper.meaning(label, part.contains_ballots() || is_header)
             });
-            let coded = || paper.local_code(&vote.labels[label], table.rows.cell(part.rows.nth(0), constituency?));
+            let coded = || paper.local_code(&vote.labels[label], table.cell(part.rows.nth(0), constituency?));
             let meaning = match coded() {
                 _ if part.is_spoilt => Meaning::Account(Account::Invalid),
                 Some(line) => Meaning::Option(line.name.clone()),
@@ -290,7 +313,7 @@ fn add_labels(parts: &mut [Part], constituency: Option<usize>, paper: &Paper) {
 /// Asks about a row whose contest is empty or a ditto mark, while other rows name theirs.
 fn check_title(table: &Table, row: usize, column: usize, asker: &mut Asker) {
     let is_title = |cell: &str| cell.contains(char::is_alphanumeric) && !words::is(cell, "ditto");
-    let cell = table.rows.cell(row, column);
+    let cell = table.cell(row, column);
     if !is_title(cell) && table.values(column).iter().any(|value| is_title(&value.text)) {
         let answers = [
             Answer::advice(msg!("hint-fill-in-contest")),
@@ -342,43 +365,31 @@ fn unify_names(parts: &mut [Part], request: &Request, paper: &Paper) {
 
 /// Makes a contest of the parts with each title.
 fn by_title<'t>(parts: Vec<Part<'t>>, request: &Request, asker: &mut Asker) -> Vec<Contest<'t>> {
-    let kind = match request.choices.kind {
-        Kind::Majilis => Kind::MajilisList,
-        kind => kind,
-    };
-    let is_for_lists = request.choices.is_for_lists() || kind == Kind::MajilisList;
-    let (mut contests, mut known) = (Vec::<Contest>::new(), FxHashMap::default());
-    for part in parts {
-        let years = [("six", 6), ("three", 3)]
-            .into_iter()
-            .find(|(word, _)| kind == Kind::Senate && words::has(&part.title, word));
-        let (id, title) = match years {
-            Some((_, years)) => (
-                format!("term-{years}"),
-                Some(if years == 6 { msg!("title-six-year-term") } else { msg!("title-three-year-term") }),
-            ),
-            None if part.title.is_empty() => ("contest".to_owned(), None),
-            None => (super::manifest::id(&part.title), None),
-        };
-        let index = *known.entry(key(&id)).or_insert(contests.len());
-        if index == contests.len() {
-            contests.push(Contest { id, title, kind, is_for_lists, ..Contest::default() });
+    let kind = Contest::single_vote(request).kind;
+    let id_and_title = |part: &Part| {
+        let is_term = |years| kind == Kind::Senate && words::has(&part.title, years);
+        match () {
+            () if is_term("six") => ("term-6".to_owned(), Some(msg!("title-six-year-term"))),
+            () if is_term("three") => ("term-3".to_owned(), Some(msg!("title-three-year-term"))),
+            () if part.title.is_empty() => ("contest".to_owned(), None),
+            () => (super::manifest::id(&part.title), None),
         }
-        contests[index].parts.push(part);
+    };
+    let mut contests = Vec::new();
+    for parts in group_by(parts, |part| key(&id_and_title(part).0)) {
+        let (id, title) = id_and_title(&parts[0]);
+        contests.push(Contest { id, title, parts, ..Contest::single_vote(request) });
     }
     let has_one = !matches!(kind, Kind::Custom | Kind::Referendum)
         && !contests.iter().all(|contest| contest.id.starts_with("term-"));
     if contests.len() > 1 && has_one {
         let part = &contests[1].parts[0];
         let named = contests.iter().map(|contest| &contest.parts[0].title).filter(|title| !title.is_empty());
-        let mut answers: Vec<Answer> = named
-            .take(5)
-            .map(|title| Answer::new([Argument::new("contest", title)], msg!("choice-only-this")))
-            .collect();
+        let mut answers: Vec<Answer> = named.take(5).map(|title| Answer::only("contest", title)).collect();
         let columns = part.table.columns(Role::Contest);
         if !columns.is_empty() {
             let role = if kind.in_constituencies() { Role::Constituency } else { Role::Place };
-            answers.push(Answer::new([part.table.column_option(role, &columns)], msg!("choice-places-of-election")));
+            answers.push(part.table.answer(role, &columns, msg!("choice-places-of-election")));
         }
         let text = msg!(
             "ask-which-contest",
@@ -392,7 +403,7 @@ fn by_title<'t>(parts: Vec<Part<'t>>, request: &Request, asker: &mut Asker) -> V
 
 /// Sorts parts into the vote in constituencies and the vote for party lists.
 fn by_vote<'t>(parts: Vec<Part<'t>>, request: &Request, paper: &Paper, asker: &mut Asker) -> Vec<Contest<'t>> {
-    let has_constituencies = request.paper.iter().any(|line| line.constituency.is_some());
+    let has_constituencies = request.has_local_papers();
     let known: FxHashMap<String, _> = request.known.iter().map(|line| (key(&line.name), line)).collect();
     let shown: Vec<Option<bool>> = parts
         .iter()
@@ -412,7 +423,7 @@ fn by_vote<'t>(parts: Vec<Part<'t>>, request: &Request, paper: &Paper, asker: &m
         .collect();
     let names = |is_lists| {
         let own = parts.iter().zip(&shown).filter(|(_, shown)| **shown == Some(is_lists));
-        own.flat_map(|(part, _)| part.contenders().map(str::to_owned)).collect::<std::collections::BTreeSet<_>>()
+        own.flat_map(|(part, _)| part.contenders().map(str::to_owned)).collect::<BTreeSet<_>>()
     };
     let (lists, people) = (names(true), names(false));
     let is_local = request.choices.kind == Kind::Maslikhat;
@@ -456,7 +467,7 @@ fn by_vote<'t>(parts: Vec<Part<'t>>, request: &Request, paper: &Paper, asker: &m
 /// Asks about a constituency that is called "Party lists" or the like, beside others.
 fn check_lists_as_place(part: &Part, asker: &mut Asker) {
     let Some(column) = part.table.column(Role::Constituency) else { return };
-    let cells = places::distinct(part, &part.table.rows.columns[column]);
+    let cells = part.cells(column);
     if let Some((cell, row)) = cells.iter().find(|(cell, _)| cells.len() > 1 && words::has(cell, "lists")) {
         let advice = Answer::advice(msg!("hint-separate-list-votes"));
         let text = msg!("ask-cell-constituency", cell = *cell);
@@ -466,7 +477,7 @@ fn check_lists_as_place(part: &Part, asker: &mut Asker) {
 
 fn ask_which_vote(part: &Part, is_local: bool, asker: &mut Asker) {
     let text = msg!("ask-lists-or-candidates", names = listed(part.contenders()));
-    let place = part.table.head.name.clone();
+    let place = part.table.name();
     let as_lists = match part.table.shape {
         _ if is_local => Argument::placeholder("seats", "N"),
         Some(Shape::Ballots | Shape::Long) if part.vote.question.candidates.is_empty() => {
@@ -481,12 +492,12 @@ fn ask_which_vote(part: &Part, is_local: bool, asker: &mut Asker) {
 /// Adds a contest for the runoff of each contest that has one.
 fn add_runoffs<'t>(contests: &mut Vec<Contest<'t>>, parts: Vec<Part<'t>>, request: &Request, asker: &mut Asker) {
     let count = contests.len();
-    let may_have_runoff = |contest: &Contest| match contest.kind {
+    let may_have_runoff = |first: &usize| match contests[*first].kind {
         Kind::Custom => request.choices.rule.is_none_or(|rule| rule == Rule::Majority),
-        kind => !contest.is_for_lists && kind != Kind::Referendum,
+        kind => !contests[*first].is_for_lists && kind != Kind::Referendum,
     };
+    let firsts: Vec<usize> = (0..count).filter(may_have_runoff).collect();
     for part in parts {
-        let firsts: Vec<usize> = (0..count).filter(|first| may_have_runoff(&contests[*first])).collect();
         let has_title =
             |first: &&usize| contests[**first].parts.iter().any(|other| key(&other.title) == key(&part.title));
         let has_names = |first: &&usize| {
@@ -501,13 +512,16 @@ fn add_runoffs<'t>(contests: &mut Vec<Contest<'t>>, parts: Vec<Part<'t>>, reques
         else {
             let text =
                 if firsts.is_empty() { msg!("second-round-unsupported") } else { msg!("runoff-candidates-unmatched") };
-            let answer = part.table.column(Role::Round).map(|column| {
-                Answer::new([part.table.column_option(Role::Contest, &[column])], msg!("choice-separate-rounds"))
-            });
+            let answer = part
+                .table
+                .column(Role::Round)
+                .map(|column| part.table.answer(Role::Contest, &[column], msg!("choice-separate-rounds")));
             asker.ask(Check::Rounds, part.table.place(part.rows.nth(0)), text, answer);
             continue;
         };
-        if contests.iter().all(|contest| contest.follows != Some(first)) {
+        if let Some(runoff) = contests.iter_mut().find(|contest| contest.follows == Some(first)) {
+            runoff.parts.push(part);
+        } else {
             let Contest { id, title, kind, .. } = &contests[first];
             let name = title.clone().unwrap_or_else(|| Message::same(id));
             let [one, two] = [msg!("title-first-round"), msg!("title-second-round")].map(|round| {
@@ -519,13 +533,11 @@ fn add_runoffs<'t>(contests: &mut Vec<Contest<'t>>, parts: Vec<Part<'t>>, reques
                 kind: *kind,
                 is_runoff: true,
                 follows: Some(first),
+                parts: vec![part],
                 ..Contest::default()
             };
             contests[first].title = one;
             contests.push(runoff);
-        }
-        if let Some(runoff) = contests.iter_mut().find(|contest| contest.follows == Some(first)) {
-            runoff.parts.push(part);
         }
     }
 }

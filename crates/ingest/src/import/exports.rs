@@ -17,16 +17,17 @@ use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use super::contests::{BallotPaper, Contest};
-use super::head::{Head, parse_rows};
+use super::head::{Row, parse_rows};
 use super::manifest::{self, Draft, id};
 use super::paper::{Meaning, Paper, key};
+use super::papers::answers_for_name;
 use super::roles::resolve_in;
 use super::sources::{many, rules, skip_rules};
 use super::table::Table;
-use super::words::{self, Match};
+
 use super::{
     Answer, Argument, ColumnReading, Described, ImportError, Reading, Request, Role, RowFilter, Shape, TableReading,
-    files, tables,
+    files, tables, words,
 };
 use crate::checks::{Asker, Check, listed};
 use saylau_tally::Kind;
@@ -42,21 +43,19 @@ const SAMPLE_BYTES: u64 = 256 << 10;
 /// How many bytes of the first file are looked at before any file is opened as a table.
 const HEAD_BYTES: u64 = 4096;
 
-fn squeezed(header: &str) -> String {
+fn header_key(header: &str) -> String {
     header.replace(' ', "").to_ascii_lowercase()
 }
 
 /// Returns `true` if the first file is an export that cannot be opened as a table.
 pub(super) fn is_non_tabular(request: &Request) -> bool {
-    let Some(path) = tables::paths(request).ok().and_then(|paths| Some(paths.into_iter().next()?.0)) else {
+    let Some((path, _)) = tables::paths(request).into_iter().flatten().next() else {
         return false;
     };
     let (name, mut head) = (path.display().to_string(), Vec::new());
     let is_read = path.is_file() && path.open().and_then(|file| file.take(HEAD_BYTES).read_to_end(&mut head)).is_ok();
-    let is_archive = || {
-        let members = tables::wanted(request).ok().and_then(|wanted| Members::names_in(&name, &path, &wanted).ok()?);
-        members.is_some()
-    };
+    let is_archive =
+        || tables::wanted(request).is_ok_and(|wanted| matches!(Members::names_in(&name, &path, &wanted), Ok(Some(_))));
     match head.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&head).trim_ascii_start() {
         [b'{' | b'<', ..] => is_export(&name, &head),
         [b'P', b'K', ..] => is_read && request.reading.sheet.is_none() && is_archive(),
@@ -66,19 +65,19 @@ pub(super) fn is_non_tabular(request: &Request) -> bool {
 
 /// Returns `true` if one of the tables is an export.
 pub(super) fn are_among(tables: &[Table]) -> bool {
-    let has_choice = |head: &Head| {
-        head.headers().iter().any(|header| words::match_header(header) == Some((Role::Choice, Match::Documented)))
-    };
-    tables.par_iter().any(|table| is_export(&table.head.name, &table.head.text) && !has_choice(&table.head))
+    tables
+        .par_iter()
+        .any(|table| is_export(&table.head.name, &table.head.text) && !words::has_choice_header(&table.head.headers()))
 }
 
 /// Files from one system with the same non-vote columns. They become one source.
+#[derive(Default)]
 struct Export {
     files: Vec<(InputPath, String)>,
     /// A survey for each set of files that is read together.
     surveys: Vec<Survey>,
     /// The first ballots, without their votes.
-    sample: Vec<Vec<String>>,
+    sample: Vec<Row>,
     /// The headers of the columns without votes, and their roles.
     headers: Vec<String>,
     roles: Vec<Option<Role>>,
@@ -98,12 +97,11 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     }
     let stated = apply_options(&mut exports, &found, request)?;
     select(&mut found, &stated, request, &mut notes)?;
-    let place = exports[0].files[0].0.display().to_string();
+    let names = listed(found.iter().map(|own| own.name.as_str()));
     if found.len() > 1 && !matches!(request.choices.kind, Kind::Custom | Kind::Referendum) {
-        let only = |own: &FileContest| Answer::new([Argument::new("contest", &own.name)], msg!("choice-only-this"));
-        let (names, kind) = (listed(found.iter().map(|own| own.name.as_str())), request.choices.kind.name());
-        let text = msg!("ask-which-contest", contests = names, kind);
-        asker.ask(Check::SeveralVotes, place.clone(), text, found.iter().take(5).map(only));
+        let only = |own: &FileContest| Answer::only("contest", &own.name);
+        let text = msg!("ask-which-contest", contests = names.clone(), kind = request.choices.kind.name());
+        asker.ask(Check::SeveralVotes, exports[0].name(), text, found.iter().take(5).map(only));
     }
     for export in &exports {
         export.check_status(request, &mut asker);
@@ -135,8 +133,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     }
     let mut reading = Reading::new(&[], &[], request);
     reading.assumptions.iter().chain(&notes).for_each(|note| draft.assume(note));
-    let (system, names) = (exports[0].system().name(), listed(found.iter().map(|own| own.name.as_str())));
-    reading.notes.push(msg!("read-as-export", system, names));
+    reading.notes.push(msg!("read-as-export", system = exports[0].system().name(), names));
     reading.tables = exports.iter().map(|export| export.reading(request)).collect();
     let sources = exports.iter().map(|export| export.source(&found, &contests, request, &paper));
     draft.format.source = sources.collect::<Result<Vec<_>, _>>()?.into_iter().flatten().collect();
@@ -168,11 +165,11 @@ fn open(request: &Request, asker: &mut Asker) -> Result<Vec<Export>, ImportError
         let (first, inputs) = (input(&set[0]), set.iter().map(input).collect());
         let sheets = first.path.sheet_names(&wanted);
         if sheets.len() > 1 && wanted.sheet.is_none() {
-            let only = |sheet: &String| Answer::new([Argument::new("sheet", sheet)], msg!("choice-only-this"));
+            let only = |sheet: &String| Answer::only("sheet", sheet);
             asker.ask(Check::Reading, first.name.clone(), msg!("ask-which-sheet"), sheets.iter().map(only));
         }
-        let is_of_vendor = |survey: &Survey| !matches!(survey.described.system, System::List | System::Qualtrics);
-        let Some(survey) = survey(None, inputs, &wanted, SAMPLE_BYTES, &grouped)?.filter(is_of_vendor) else {
+        let is_from_vendor = |survey: &Survey| !matches!(survey.described.system, System::List | System::Qualtrics);
+        let Some(survey) = survey(None, inputs, &wanted, SAMPLE_BYTES, &grouped)?.filter(is_from_vendor) else {
             let skipped = RowFilter::skip("file", &files::file_name(&first.path)).option();
             let text = msg!("mixed-export-files", file = first.name.as_str());
             asker.ask(
@@ -187,8 +184,7 @@ fn open(request: &Request, asker: &mut Asker) -> Result<Vec<Export>, ImportError
             survey.sums.members.iter().map(|column| survey.sums.headers[*column].clone()).collect();
         let is_alike = |export: &Export| export.system() == survey.described.system && export.headers == headers;
         let index = exports.iter().position(is_alike).unwrap_or_else(|| {
-            let (files, surveys, sample) = Default::default();
-            exports.push(Export { files, surveys, sample, roles: vec![None; headers.len()], headers });
+            exports.push(Export { roles: vec![None; headers.len()], headers, ..Export::default() });
             exports.len() - 1
         });
         for path in set.iter().map(|at| &paths[*at]) {
@@ -197,7 +193,7 @@ fn open(request: &Request, asker: &mut Asker) -> Result<Vec<Export>, ImportError
             let name = files::free(&mut taken, (folders.len() > 1 || set.len() > 1).then_some(&folder), path);
             exports[index].files.push((path.clone(), name));
         }
-        exports[index].sample.extend(parse_rows(&survey.described.members, b',').skip(1).map(|row| row.cells));
+        exports[index].sample.extend(parse_rows(&survey.described.members, b',').skip(1));
         exports[index].surveys.push(survey);
     }
     if !exports.is_empty() && !request.second_round.is_empty() {
@@ -233,10 +229,10 @@ fn apply_options(
             export.roles.iter_mut().filter(|own| **own == Some(role) && role != Role::None).for_each(|own| *own = None);
             for column in columns {
                 let header = sums.headers.get(column).map_or("", String::as_str);
-                let is_metadata_header =
+                let is_metadata_role =
                     role.is_place() || matches!(role, Role::Ballot | Role::Status | Role::Time | Role::None);
                 match sums.members.iter().position(|member| *member == column) {
-                    Some(member) if is_metadata_header => export.roles[member] = Some(role),
+                    Some(member) if is_metadata_role => export.roles[member] = Some(role),
                     None if is_contest(header) => stated.push((role, header.to_owned())),
                     _ => {
                         return Err(msg!("export-column-role", option));
@@ -316,33 +312,27 @@ fn contest(
         for written in own.choices.iter().filter(|name| marked.contains(name.as_str())) {
             let Meaning::Option(name) = paper.meaning(without_number(written, own, paper), true) else { continue };
             if is_listed && paper.line(&name).is_none() && written != WRITE_IN && !paper.is_others(&name) {
-                let renamed = Argument { has_placeholder: true, ..Argument::same(written, "NAME") };
-                let answers = [
-                    Answer::new([renamed], msg!("choice-spelling-of")),
-                    Answer::new([Argument::new("invalid", written)], msg!("choice-spoilt-ballots")),
-                ];
                 let paper = listed(request.paper.iter().map(|line| line.name.as_str()));
                 let text = msg!("ask-not-on-ballot", written, paper);
-                asker.ask(Check::ChoiceUnknown, exports[0].files[0].0.display().to_string(), text, answers);
+                asker.ask(Check::ChoiceUnknown, exports[0].name(), text, answers_for_name(written, None));
             }
             names.extend((!names.contains(&name)).then_some(name));
         }
         BallotPaper { constituency: constituency.to_owned(), names, ..BallotPaper::default() }
     };
-    let kind = if request.choices.kind == Kind::Majilis { Kind::MajilisList } else { request.choices.kind };
+
     // ES&S lists no candidates, and the law knows no write-ins.
-    let is_open =
-        exports[0].system() == System::Ess || (kind != Kind::Custom && own.choices.iter().any(|name| name == WRITE_IN));
+    let is_open = exports[0].system() == System::Ess
+        || (request.choices.kind != Kind::Custom && own.choices.iter().any(|name| name == WRITE_IN));
     Contest {
         id: id(&own.name),
-        kind,
-        is_for_lists: request.choices.is_for_lists() || kind == Kind::MajilisList,
+
         papers: places.into_iter().map(ballot_paper).collect(),
         is_paper_given: is_listed || !is_open,
         is_ranked: own.ranked,
         votes_each: Some(own.votes_each).filter(|votes| *votes > 1),
         seats: own.seats,
-        ..Contest::default()
+        ..Contest::single_vote(request)
     }
 }
 
@@ -374,13 +364,15 @@ fn filters<'a>(survey: &'a Survey, request: &'a Request) -> impl Iterator<Item =
 }
 
 fn leaves_out(survey: &Survey, header: &str, cell: &str, request: &Request) -> bool {
-    let own =
-        |is_only| filters(survey, request).filter(move |(own, filter)| *own == header && filter.is_only == is_only);
-    let matches = |is_only| own(is_only).any(|(_, filter)| filter.matches(cell));
-    matches(false) || (own(true).next().is_some() && !matches(true))
+    RowFilter::leave_out(filters(survey, request).filter(|(own, _)| *own == header).map(|(_, filter)| filter), &[cell])
 }
 
 impl Export {
+    /// Returns the first file, as messages name it.
+    fn name(&self) -> String {
+        self.files[0].0.display().to_string()
+    }
+
     fn system(&self) -> System {
         self.surveys[0].described.system
     }
@@ -391,26 +383,26 @@ impl Export {
 
     fn cells(&self, column: usize) -> impl Iterator<Item = &str> {
         // A ballot that is redacted for secrecy has hardly any cell.
-        let is_shown = |row: &&Vec<String>| 4 * row.iter().filter(|cell| !cell.is_empty()).count() > row.len();
-        self.sample.iter().filter(is_shown).map(move |row| row.get(column).map_or("", String::as_str))
+        let is_shown = |row: &&Row| 4 * row.filled().count() > row.cells.len();
+        self.sample.iter().filter(is_shown).map(move |row| row.cell(column))
     }
 
     /// Finds the station and the ballot's number by the headers of the vendors.
     fn assign_roles(&mut self) {
         let headed = |names: &'static str| {
             let columns =
-                names.split(' ').filter_map(|name| self.headers.iter().position(|header| squeezed(header) == name));
+                names.split(' ').filter_map(|name| self.headers.iter().position(|header| header_key(header) == name));
             columns.filter(|column| self.cells(*column).any(|cell| !cell.is_empty()))
         };
         let is_full = |column: &usize| self.cells(*column).all(|cell| !cell.is_empty());
         // If each scanner or file counts from 1, a number does not identify a ballot.
         let identifies = |column: &usize| {
             let [numbers, rows] = [*column..=*column, 0..=self.headers.len() - 1].map(|columns| {
-                let numbered = self.sample.iter().filter(|row| row.get(*column).is_some_and(|cell| !cell.is_empty()));
-                numbered.map(|row| row.get(columns.clone())).collect::<BTreeSet<_>>().len()
+                let numbered = self.sample.iter().filter(|row| !row.cell(*column).is_empty());
+                numbered.map(|row| row.cells.get(columns.clone())).collect::<BTreeSet<_>>().len()
             });
-            let is_unique = match squeezed(&self.headers[*column]).as_str() {
-                "ballotid" => self.headers.iter().any(|header| squeezed(header) == "boxposition"),
+            let is_unique = match header_key(&self.headers[*column]).as_str() {
+                "ballotid" => self.headers.iter().any(|header| header_key(header) == "boxposition"),
                 other => other == "imprintedid",
             };
             10 * numbers >= 9 * rows || (is_unique && 3 * numbers > rows)
@@ -423,10 +415,14 @@ impl Export {
         }
     }
 
+    /// Returns the groups of ballots in all surveys.
+    fn all_places(&self) -> impl Iterator<Item = (&Survey, &Place)> {
+        self.surveys.iter().flat_map(|survey| survey.sums.places.iter().map(move |place| (survey, place)))
+    }
+
     /// Returns the groups of ballots that no filter leaves out.
     fn places<'a>(&'a self, request: &'a Request) -> impl Iterator<Item = (&'a Survey, &'a Place)> {
-        let all = self.surveys.iter().flat_map(|survey| survey.sums.places.iter().map(move |place| (survey, place)));
-        all.filter(|(survey, place)| {
+        self.all_places().filter(|(survey, place)| {
             let is_left_out = |header: &str| {
                 cell(survey, place, header).is_some_and(|cell| leaves_out(survey, header, cell, request))
             };
@@ -468,7 +464,7 @@ impl Export {
                     Answer::new([Argument::new("confirm", &entry)], msg!("choice-count-them")),
                 ];
                 let text = msg!("ask-flagged-ballots", header, cell);
-                asker.ask_unless(entry, Check::RowStatus, self.files[0].0.display().to_string(), text, answers);
+                asker.ask_unless(entry, Check::RowStatus, self.name(), text, answers);
             }
         }
     }
@@ -487,7 +483,7 @@ impl Export {
         format.encoding = encoding.or(detected.map(super::head::encoding).transpose()?);
         (format.member, format.sheet, format.revision) =
             (member, sheet, Some(unspanned(saylau_manifest::SourceFlags::LATEST)));
-        format.without_contest = request.reading.invalid.iter().any(String::is_empty).then_some(WithoutContest::Blank);
+        format.without_contest = request.reading.is_empty_invalid().then_some(WithoutContest::Blank);
         let has = |own: &FileContest| {
             self.surveys.iter().flat_map(|survey| &survey.described.contests).any(|other| other.name == own.name)
         };
@@ -497,7 +493,7 @@ impl Export {
                 match paper.meaning(without_number(written, own, paper), true) {
                     Meaning::Option(name) if id(&name) == *written => {}
                     Meaning::Option(name) => {
-                        drop(format.choices.insert(unspanned(written.clone()), unspanned(id(&name))));
+                        format.choices.insert(unspanned(written.clone()), unspanned(id(&name)));
                     }
                     Meaning::Account(Account::Blank) | Meaning::Absent => format.marks.blank.push(written.clone()),
                     Meaning::Account(_) => format.marks.invalid.push(written.clone()),
@@ -511,9 +507,8 @@ impl Export {
             let columns = resolve_in(all, all.len(), &filter.column)
                 .map_err(|why| msg!("code-with-detail", text = filter.option(), detail = why))?;
             for header in columns.into_iter().filter_map(|column| all.get(column)) {
-                let places =
-                    self.surveys.iter().flat_map(|survey| survey.sums.places.iter().map(move |place| (survey, place)));
-                let values: BTreeSet<&str> = places.filter_map(|(survey, place)| cell(survey, place, header)).collect();
+                let values: BTreeSet<&str> =
+                    self.all_places().filter_map(|(survey, place)| cell(survey, place, header)).collect();
                 if !values.iter().any(|cell| filter.matches(cell)) {
                     let values = listed(values);
                     return Err(msg!("filter-value-not-found", option = filter.option(), values).into());
@@ -531,7 +526,7 @@ impl Export {
             let own = self.headers.iter().zip(&self.roles).filter(move |(_, own)| **own == Some(role));
             own.map(|(header, _)| ColumnName::Header(header.clone()))
         };
-        let is_empty = |column: usize| self.sample.iter().any(|row| row.get(column).is_none_or(String::is_empty));
+        let is_empty = |column: usize| self.sample.iter().any(|row| row.cell(column).is_empty());
         format.number_optional = self.column(Role::Ballot).is_some_and(is_empty);
         let columns = format.columns.get_mut();
         columns.station = many(named(Role::Place).chain(named(Role::Station)));
@@ -559,15 +554,11 @@ impl Export {
         TableReading {
             files: self.files.iter().map(|(path, _)| path.display().to_string()).collect(),
             sheet: request.reading.sheet.clone(),
-            sheets: Vec::new(),
             delimiter: b',',
-            encoding: None,
-            header: None,
             shape: Some(Shape::Ballots),
-            is_turned: false,
-            is_runoff: false,
+
             columns: self.surveys[0].sums.members.iter().enumerate().map(column).collect(),
-            rows: Vec::new(),
+            ..TableReading::default()
         }
     }
 }

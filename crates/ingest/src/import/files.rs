@@ -11,14 +11,14 @@ use saylau_sources::input::{Entry, InputPath};
 use saylau_sources::nearest::nearest;
 use saylau_tally::text::is_of_file_manager;
 
-/// The most files that folders may expand to.
-const MOST: usize = 100_000;
+/// The maximum number of files that folders may expand to.
+const MAX_FILES: usize = 100_000;
 
 /// The deepest nesting of folders that is searched.
 const MAX_DEPTH: usize = 16;
 
 /// Expands folders into their files, sorted by name, and removes duplicates. Skips dot files and the lock files that a
-/// spreadsheet program leaves beside an open workbook.
+/// spreadsheet program leaves next to an open workbook.
 ///
 /// # Errors
 ///
@@ -66,29 +66,29 @@ fn locked_workbook(name: &str) -> Option<&str> {
 fn unreadable(path: &InputPath, error: &io::Error) -> Error {
     let unreadable = cannot_read(&path.display().to_string(), error);
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty()).unwrap_or(Path::new("."));
-    let beside = path.store().at(folder).read_dir().unwrap_or_default();
-    let beside: Vec<String> = beside.into_iter().filter_map(|(name, _)| name.into_string().ok()).collect();
+    let siblings = path.store().at(folder).read_dir().unwrap_or_default();
+    let siblings: Vec<String> = siblings.into_iter().filter_map(|(name, _)| name.into_string().ok()).collect();
     let name = file_name(path);
-    match nearest(&name, beside.iter().map(String::as_str)).filter(|_| error.kind() == io::ErrorKind::NotFound) {
+    match nearest(&name, siblings.iter().map(String::as_str)).filter(|_| error.kind() == io::ErrorKind::NotFound) {
         Some(meant) => unreadable.help(msg!("hint-did-you-mean", meant)),
         None => unreadable,
     }
 }
 
-fn collect_files(folder: &InputPath, found: &mut Vec<InputPath>, deeper: usize) -> Result<(), Error> {
+fn collect_files(folder: &InputPath, found: &mut Vec<InputPath>, depth_left: usize) -> Result<(), Error> {
     let name = folder.display().to_string();
     for (entry, kind) in folder.read_dir().map_err(|error| cannot_read(&name, &error))? {
         if is_clutter(&entry.to_string_lossy()) {
             continue;
         }
         // Symbolic links are skipped: they may lead anywhere, even in a cycle.
-        if kind == Entry::Folder && deeper > 0 {
-            collect_files(&folder.join(&entry), found, deeper - 1)?;
+        if kind == Entry::Folder && depth_left > 0 {
+            collect_files(&folder.join(&entry), found, depth_left - 1)?;
         } else if kind == Entry::File {
             found.push(folder.join(&entry));
         }
-        if found.len() > MOST {
-            return Err(Error::new(ErrorKind::Setting, name, msg!("too-many-files", most = MOST))
+        if found.len() > MAX_FILES {
+            return Err(Error::new(ErrorKind::Setting, name, msg!("too-many-files", most = MAX_FILES))
                 .help(msg!("hint-fewer-files")));
         }
     }
@@ -102,7 +102,7 @@ pub fn file_name(path: &Path) -> String {
 
 /// Reserves a name for `path` within `folder`, prefixing a number if the file's own name is `taken`.
 pub fn free(taken: &mut BTreeSet<String>, folder: Option<&str>, path: &Path) -> String {
-    let base = path.file_name().map_or_else(|| "data".to_owned(), |name| plain(&name.to_string_lossy()));
+    let base = path.file_name().map_or_else(|| "data".to_owned(), |name| sanitise(&name.to_string_lossy()));
     let named = |base: &str| folder.map_or_else(|| base.to_owned(), |folder| format!("{folder}/{base}"));
     let mut name = named(&base);
     let mut number = 2;
@@ -114,6 +114,6 @@ pub fn free(taken: &mut BTreeSet<String>, folder: Option<&str>, path: &Path) -> 
 }
 
 /// Replaces the characters of a file name that are special in the patterns of `election.toml`.
-fn plain(name: &str) -> String {
+fn sanitise(name: &str) -> String {
     name.chars().map(|c| if matches!(c, '*' | '\\' | '?' | '[' | ']') || c.is_control() { '_' } else { c }).collect()
 }

@@ -17,8 +17,8 @@ use super::head::{Row, parse_rows};
 use super::roles::has_marks;
 use super::rows::Column;
 use super::table::Table;
-use super::words::{self, Match, is_answer};
-use super::{Answer, Argument, Request, Role, grids, headings, ranks};
+use super::words::{self, is_answer};
+use super::{Answer, Request, Role, grids, headings, ranks};
 use crate::checks::{Asker, Check, columns};
 
 /// The Qualtrics statuses of responses that are not ballots, in label and value exports.
@@ -79,8 +79,7 @@ fn platform(rows: &[Row]) -> Option<(Platform, usize)> {
     let has = |row: usize, meaning| rows.get(row).is_some_and(|row| row.filled().any(|cell| words::is(cell, meaning)));
     let first = &rows.first()?.cells;
     let has_ids = |row: usize| rows.get(row).is_some_and(|row| row.filled().any(|cell| cell.contains("ImportId")));
-    let has_choice =
-        || first.iter().any(|header| words::match_header(header) == Some((Role::Choice, Match::Documented)));
+
     match () {
         () if has_ids(2) => Some((Platform::Qualtrics, 3)),
         () if has(0, "qualtrics-ballot") && has(1, "qualtrics-ballot") => Some((Platform::Qualtrics, 2)),
@@ -90,7 +89,10 @@ fn platform(rows: &[Row]) -> Option<(Platform, usize)> {
         () if has(0, "microsoft-start") && has(0, "microsoft-time") && words::is(&first[0], "microsoft-ballot") => {
             Some((Platform::Microsoft, 1))
         }
-        () if words::is(&first[0], "google-time") && first[0].starts_with(char::is_uppercase) && !has_choice() => {
+        () if words::is(&first[0], "google-time")
+            && first[0].starts_with(char::is_uppercase)
+            && !words::has_choice_header(first) =>
+        {
             Some((Platform::Google, 1))
         }
         () => None,
@@ -105,13 +107,13 @@ fn own_role(platform: Platform, header: &str) -> Option<Role> {
         Platform::Qualtrics => "qualtrics",
         Platform::SurveyMonkey => "monkey",
     };
-    let is_of_quiz = header
+    let quiz_part = header
         .strip_suffix(']')
         .map_or(header.split_once(" - ").map(|(first, _)| first), |rest| rest.rsplit('[').next());
     let is_own = match platform {
         Platform::Qualtrics => header.starts_with("Q_") || header.split('_').any(|part| part == "DO"),
         Platform::SurveyMonkey => header.starts_with("Custom Data"),
-        Platform::Google | Platform::Microsoft => is_of_quiz.is_some_and(|part| words::is(part, "quiz")),
+        Platform::Google | Platform::Microsoft => quiz_part.is_some_and(|part| words::is(part, "quiz")),
     };
     let mut roles = [Role::Time, Role::Ballot, Role::Voter, Role::Status, Role::None].into_iter();
     roles.find(|role| words::is(header, &format!("{prefix}-{}", role.name()))).or(is_own.then_some(Role::None))
@@ -133,7 +135,7 @@ pub(crate) fn prepare(table: &mut Table, request: &Request) -> Result<(), Error>
         *table = Table { is_runoff: table.is_runoff, is_one_of_sheets: table.is_one_of_sheets, ..Table::new(head)? };
     }
     let mut form = Form { platform, written_in: BTreeMap::new() };
-    let cell = |row: usize, column: usize| rows[row.min(height - 1)].cells.get(column).map_or("", String::as_str);
+    let cell = |row: usize, column: usize| rows[row.min(height - 1)].cell(column);
     for column in 0..table.width() {
         let (upper, lower) = (cell(0, column), cell(1, column));
         table.roles[column] = own_role(platform, upper);
@@ -177,8 +179,8 @@ pub(crate) fn prepare(table: &mut Table, request: &Request) -> Result<(), Error>
             table.roles[column] = Some(Role::None);
         }
     }
-    if let Some(column) =
-        (0..table.width()).find(|column| platform == Platform::Qualtrics && cell(0, *column) == "Status")
+    if platform == Platform::Qualtrics
+        && let Some(column) = (0..table.width()).find(|column| cell(0, *column) == "Status")
     {
         let marker = |equals: &str| Marker { column: Position(column), equals: equals.to_owned() };
         table.not_ballots = NOT_BALLOTS.into_iter().map(marker).collect();
@@ -190,8 +192,8 @@ pub(crate) fn prepare(table: &mut Table, request: &Request) -> Result<(), Error>
 /// Returns `true` if a column's header or cells identify it as something other than a question.
 fn is_about_voter(table: &Table, column: usize) -> bool {
     let header = &table.headers[column];
-    let is_known = words::match_header(header)
-        .is_some_and(|(role, how)| how < Match::Part && !matches!(role, Role::Choice | Role::Party | Role::Rank));
+    let is_known =
+        words::exact_role(header).is_some_and(|role| !matches!(role, Role::Choice | Role::Party | Role::Rank));
     // A question is a sentence, in which any word may occur.
     let is_short = header.split(' ').count() < 4 && !header.ends_with('?');
     is_known
@@ -203,14 +205,14 @@ fn is_about_voter(table: &Table, column: usize) -> bool {
 /// Treats a form's remaining columns as its questions.
 pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
     for column in table.columns_where(Role::is_place).into_iter().filter(|column| table.mostly(*column, is_address)) {
-        let answer = Answer::new([table.column_option(Role::Voter, &[column])], msg!("choice-names-voter"));
+        let answer = table.answer(Role::Voter, &[column], msg!("choice-names-voter"));
         let text = msg!("place-column-names-voters", column = table.label(column));
-        asker.ask(Check::Reading, table.head.name.clone(), text, [answer]);
+        table.ask(asker, text, [answer]);
     }
     let Some(form) = table.form.as_ref().filter(|_| !request.reading.is_strict) else { return };
     let is_qualtrics = form.platform == Platform::Qualtrics;
-    let open: Vec<usize> = table.open_columns().into_iter().filter(|column| !form.is_written_in(*column)).collect();
-    let has_choice = table.has(Role::Choice) || table.has(Role::Party);
+    let open = table.open_where(|column| !form.is_written_in(*column));
+    let has_choice = table.has_labels();
     let (mut plain, mut found) = (Vec::new(), Vec::new());
     for (title, columns) in grids::by_title(table, &open) {
         let are_marks = |column: &usize| has_marks(table, *column) && !table.mostly(*column, is_answer);
@@ -249,12 +251,12 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
             && table.counted.len() > 1
         {
             let answers = [
-                Answer::new([table.column_option(Role::Choice, &plain)], msg!("choice-is-vote")),
-                Answer::new([table.column_option(Role::Voter, &[column])], msg!("choice-names-voter")),
-                Answer::new([table.column_option(Role::None, &[column])], msg!("choice-not-needed")),
+                table.answer(Role::Choice, &plain, msg!("choice-is-vote")),
+                table.answer(Role::Voter, &[column], msg!("choice-names-voter")),
+                table.answer(Role::None, &[column], msg!("choice-not-needed")),
             ];
             let text = msg!("ask-form-question", column = table.label(column));
-            asker.ask(Check::Reading, table.head.name.clone(), text, answers);
+            table.ask(asker, text, answers);
         }
     }
     let role = |column| if is_ranking(table, column) { Role::Preference } else { Role::Choice };
@@ -292,9 +294,8 @@ pub(crate) fn with_written_in(table: &Table, question: &Question) -> Option<Colu
     let (asked, Marker { column, equals }) = (question.columns.first()?.0, question.written_in.as_ref()?);
     let mut cells = table.joined(&[asked, column.0]);
     for row in 0..table.rows.len() {
-        let written = Some(table.rows.cell(row, column.0)).filter(|name| !name.is_empty() && *name != UNANSWERED);
-        let cell =
-            Some(table.rows.cell(row, asked)).filter(|cell| !cell.is_empty()).or(written.map(|_| equals.as_str()));
+        let written = Some(table.cell(row, column.0)).filter(|name| !name.is_empty() && *name != UNANSWERED);
+        let cell = Some(table.cell(row, asked)).filter(|cell| !cell.is_empty()).or(written.map(|_| equals.as_str()));
         let names = question.names(cell.unwrap_or_default()).into_iter();
         let names: Vec<&str> =
             names.map(|(_, name)| if name == equals { written.unwrap_or(WRITE_IN) } else { name }).collect();
@@ -317,9 +318,8 @@ pub(crate) fn check(table: &Table, request: &Request, asker: &mut Asker) {
                 && with_either.into_iter().all(|names| names.windows(2).any(|own| own == *pair))
         };
         if let Some([left, right]) = cells.iter().flat_map(|names| names.windows(2)).find(is_joined) {
-            let answer = Answer::new([Argument::placeholder("candidates", "FILE")], msg!("choice-names-or-table"));
             let text = msg!("ask-split-name", left, right);
-            asker.doubt(Check::Reading, table.head.name.clone(), text, [answer], "commas", msg!("choice-different"));
+            asker.doubt(Check::Reading, table.name(), text, [Answer::give_paper()], "commas", msg!("choice-different"));
         }
     }
 }

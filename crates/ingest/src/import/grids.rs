@@ -10,21 +10,14 @@ use super::headings::{self, Numbered};
 use super::paper::Paper;
 use super::table::Table;
 use super::votes::{self, Vote};
-use super::{Request, Role, ranks, words};
+use super::{Request, Role, group_by, ranks, words};
 
 type Groups = Vec<(Option<String>, Vec<usize>)>;
 
 /// Groups columns by a title of their header, in the order of the file. Those without one form one group.
 fn group(columns: &[usize], title: impl Fn(usize) -> Option<String>) -> Groups {
-    let mut groups = Groups::new();
-    for &column in columns {
-        let title = title(column);
-        match groups.iter_mut().find(|(known, _)| *known == title) {
-            Some((_, columns)) => columns.push(column),
-            None => groups.push((title, vec![column])),
-        }
-    }
-    groups
+    let groups = group_by(columns.iter().copied(), |column| title(*column));
+    groups.into_iter().map(|columns| (title(columns[0]), columns)).collect()
 }
 
 /// Groups columns by the question in `Question [Name]`.
@@ -44,13 +37,12 @@ pub(crate) fn by_series(table: &Table, columns: &[usize]) -> Groups {
 
 /// Returns `true` for tick boxes: each column repeats the name in its header, except one for write-ins.
 pub(crate) fn are_boxes(table: &Table, columns: &[usize]) -> bool {
+    let name = |column: &usize| headings::split(&table.headers[*column]).map(|(_, name)| name);
     let is_box = |column: &usize| {
-        let name = headings::split(&table.headers[*column]).map_or("", |(_, name)| name);
+        let name = name(column).unwrap_or_default();
         table.filled(*column).iter().all(|value| value.text == name || ranks::is_unranked(&value.text))
     };
-    let is_other = |column: &usize| {
-        headings::split(&table.headers[*column]).is_some_and(|(_, name)| words::has(name, "written-in"))
-    };
+    let is_other = |column: &usize| name(column).is_some_and(|name| words::has(name, "written-in"));
     columns.iter().all(|column| is_box(column) || is_other(column))
         && columns.iter().any(|column| is_box(column) && table.mostly(*column, |cell| !ranks::is_unranked(cell)))
 }
@@ -67,18 +59,19 @@ pub(crate) fn share_names(table: &Table, columns: &[usize]) -> bool {
 pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Option<Vec<Vote>> {
     let is_written_in = |column: &usize| table.form.as_ref().is_some_and(|form| form.is_written_in(*column));
     let choices: Vec<usize> = table.columns(Role::Choice).into_iter().filter(|column| !is_written_in(column)).collect();
-    let of_names = |title: Option<String>, columns: &[usize]| Question {
+    let titled = |title: Option<String>, columns: &[usize]| Question {
         title: title.unwrap_or_default(),
-        columns: columns.iter().copied().map(Position).collect(),
-        ..Question::default()
+        ..votes::by_names(columns)
     };
     let mut questions = Vec::new();
     for (title, columns) in by_series(table, &table.columns(Role::Preference)) {
         let has = |sign: &&str| {
-            let values = columns.iter().flat_map(|column| table.filled(*column));
-            values.into_iter().any(|value| value.text.contains(*sign) && paper.line(&value.text).is_none())
+            columns
+                .iter()
+                .flat_map(|column| table.filled(*column))
+                .any(|value| value.text.contains(*sign) && paper.line(&value.text).is_none())
         };
-        let mut question = Question { holds: ValueKind::Preferences, ..of_names(title, &columns) };
+        let mut question = Question { holds: ValueKind::Preferences, ..titled(title, &columns) };
         if let [column] = columns[..] {
             question.title.clone_from(&table.headers[column]);
             question.order = [">", ";", ",", "|"].into_iter().find(has).map(str::to_owned);
@@ -107,7 +100,7 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Option<Ve
     }
     let boxes =
         by_title(table, &choices).into_iter().filter(|(title, columns)| title.is_some() && are_boxes(table, columns));
-    let has_several = request.choices.votes_each.is_some_and(|each| each > 1);
+    let has_several = request.choices.has_several_votes();
     let series = by_series(table, &choices).into_iter().filter(|(title, columns)| {
         columns.len() > 1
             && if title.is_some() {
@@ -122,7 +115,7 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Option<Ve
         return None;
     }
     for &column in choices.iter().filter(|column| groups.iter().all(|(_, columns)| !columns.contains(column))) {
-        let mut question = of_names(Some(table.headers[column].clone()), &[column]);
+        let mut question = titled(Some(table.headers[column].clone()), &[column]);
         question.separator = votes::separator(table, column, request, paper);
         question.written_in = table.form.as_ref().and_then(|form| form.written_in.get(&column).cloned());
         question.rank = rank.map(Position);
@@ -131,7 +124,7 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Option<Ve
         }
         questions.push(question);
     }
-    questions.extend(groups.into_iter().map(|(title, columns)| of_names(title, &columns)));
+    questions.extend(groups.into_iter().map(|(title, columns)| titled(title, &columns)));
     questions.compact_sort_by_key(|question| question.columns[0]);
     let is_untitled = questions.len() == 1;
     let vote = |mut question: Question| {

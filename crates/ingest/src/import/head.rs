@@ -33,6 +33,11 @@ pub(crate) struct Row {
 }
 
 impl Row {
+    /// Returns the cell in a column, or an empty one if the row ends before it.
+    pub(crate) fn cell(&self, column: usize) -> &str {
+        self.cells.get(column).map_or("", String::as_str)
+    }
+
     pub(crate) fn filled(&self) -> impl Iterator<Item = &str> {
         self.cells.iter().map(String::as_str).filter(|cell| !cell.is_empty())
     }
@@ -82,6 +87,11 @@ pub(crate) struct Head {
     pub width: usize,
 }
 
+/// Returns the sheet that was read, if the file is a workbook.
+pub(super) fn sheet_name(read_as: Option<&ReadAs>) -> Option<&str> {
+    read_as.filter(|_| is_workbook(read_as))?.part.as_deref()
+}
+
 /// Parses the name of an encoding.
 pub(crate) fn encoding(name: &str) -> Result<Encoding, Error> {
     toml::Value::from(name).try_into::<Encoding>().map_err(|error| {
@@ -112,8 +122,7 @@ impl Head {
         normalise_line_ends(&mut text);
         text.truncate(memchr::memrchr(b'\n', &text).filter(|_| !is_whole).map_or(text.len(), |end| end + 1));
 
-        let sheet =
-            read_as.as_ref().filter(|read_as| is_workbook(Some(read_as))).and_then(|read_as| read_as.part.as_deref());
+        let sheet = sheet_name(read_as.as_ref());
         let unseen =
             sheet.and_then(|sheet| Some(HiddenContent::lookup(path, &stamp.take()?.sha256, sheet))).unwrap_or_default();
         let is_converted =
@@ -252,9 +261,11 @@ fn separator(text: &[u8]) -> u8 {
         return *stated;
     }
     let sample = |separator| parse_rows(text, separator).take(SAMPLE_ROWS).collect::<Vec<_>>();
-    let rows_alike = |separator| Some(usual_width(sample(separator).iter())).filter(|(width, _)| *width > 1);
-    let best = SEPARATORS.into_iter().rev().filter_map(|separator| Some((rows_alike(separator)?.1, separator)));
-    let best = best.max_by_key(|(rows, _)| *rows);
+    let rows_alike = |separator| {
+        let (width, rows) = usual_width(sample(separator).iter());
+        (width > 1).then_some((rows, separator))
+    };
+    let best = SEPARATORS.into_iter().rev().filter_map(rows_alike).max_by_key(|(rows, _)| *rows);
     let lines = sample(b':');
     // `Ash,10:15` has a time of day, not a label.
     let is_labelled =
@@ -270,16 +281,14 @@ fn separator(text: &[u8]) -> u8 {
 /// Returns the indices of the header's rows; empty at the first row of data if there is no header.
 fn find_header(rows: &[Row], width: usize) -> std::ops::Range<usize> {
     // A spreadsheet may save any number of empty columns.
-    let is_used = |column: &usize| rows.iter().any(|row| row.cells.get(*column).is_some_and(|cell| !cell.is_empty()));
+    let is_used = |column: &usize| rows.iter().any(|row| !row.cell(*column).is_empty());
     let used = (0..width).filter(is_used).count();
     let is_filled = |row: &Row| row.filled().count() >= used.div_ceil(2).max(width.min(2));
     let has_number = |row: &Row| row.filled().any(is_numeric);
     let recurs = |at: usize| {
         // A header that is repeated in full does not make its cells values.
         let below = || rows[at + 1..].iter().filter(|other| width == 1 || other.cells != rows[at].cells);
-        let recurs = |(column, cell): (usize, &String)| {
-            !cell.is_empty() && below().any(|row| row.cells.get(column) == Some(cell))
-        };
+        let recurs = |(column, cell): (usize, &String)| !cell.is_empty() && below().any(|row| row.cell(column) == cell);
         rows[at].cells.iter().enumerate().any(recurs)
     };
     let known = |row: &Row| {
@@ -304,14 +313,12 @@ fn find_header(rows: &[Row], width: usize) -> std::ops::Range<usize> {
         }
         _ => true,
     };
-    let Some(mut start) =
-        filled.iter().copied().find(is_header).or(Some(first).filter(|at| width > 1 && is_plain(*at)))
+    let Some(start) = filled.iter().copied().find(is_header).or(Some(first).filter(|at| width > 1 && is_plain(*at)))
     else {
         return first..first;
     };
     let heads_figures = |at: usize| {
-        let is_figure =
-            |column: usize| rows.get(at + 1).and_then(|row| row.cells.get(column)).is_some_and(|cell| is_numeric(cell));
+        let is_figure = |column: usize| rows.get(at + 1).is_some_and(|row| is_numeric(row.cell(column)));
         rows[at].cells.iter().enumerate().filter(|(column, cell)| !cell.is_empty() && is_figure(*column)).count() > 1
     };
     let is_merged =
@@ -324,12 +331,7 @@ fn find_header(rows: &[Row], width: usize) -> std::ops::Range<usize> {
     let fills_gap = |above: &Row| {
         above.cells.iter().zip(&rows[start].cells).any(|(upper, lower)| !upper.is_empty() && lower.is_empty())
     };
-    let end = start + 1;
-    start -= usize::from(
-        start > 0
-            && rows[start - 1].filled().count() > 1
-            && fills_gap(&rows[start - 1])
-            && !has_number(&rows[start - 1]),
-    );
-    start..end
+    let has_upper =
+        rows[..start].last().is_some_and(|above| above.filled().count() > 1 && fills_gap(above) && !has_number(above));
+    start - usize::from(has_upper)..start + 1
 }

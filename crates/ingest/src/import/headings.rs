@@ -44,9 +44,9 @@ impl Numbered {
                 word(at).parse().map(|number| (number, false)).ok().or_else(|| Some((written()?, true)))?;
             let last = at + usize::from(!is_written && words::is(word(at + 1), "ordinal-ending"));
             let is_ordinal = is_written || last > at;
-            let is_metadata_header =
+            let is_series_word =
                 |at: &usize| words::is(word(*at), "ranking") || words::is(word(*at), "numbered-choice");
-            let beside = Some(last + 1).filter(is_metadata_header).or(at.checked_sub(1).filter(is_metadata_header));
+            let beside = Some(last + 1).filter(is_series_word).or(at.checked_sub(1).filter(is_series_word));
             let (first, last) = beside.map_or((at, last), |beside| (at.min(beside), last.max(beside)));
             let (before, after) = (header[..tokens[first].start].trim_end(), header[tokens[last].end..].trim_start());
             let in_brackets = before.strip_suffix('[').zip(after.strip_prefix(']'));

@@ -15,7 +15,7 @@ use saylau_tally::election::Role as OptionRole;
 use saylau_tally::text::{Language, Text, visible};
 use saylau_tally::{Kind, Rule};
 
-use super::contests::Contest;
+use super::contests::{Contest, Part};
 use super::paper::{Meaning, key};
 use super::{DraftChoices, Open, Request, Role, Shape, words};
 
@@ -55,7 +55,7 @@ impl Draft {
     /// Drafts an election with these contests, and no sources yet. `file` names it, unless it has a kind and a day.
     pub(crate) fn new(request: &Request, contests: &[Contest], file: &str, is_inferred: bool) -> Result<Self, Message> {
         let choices = &request.choices;
-        let stand_in =
+        let default_date =
             if choices.kind == Kind::KurultaiList { Date::constant(2026, 7, 1) } else { Date::constant(2000, 1, 1) };
         let default_id = match choices.date {
             Some(day) if choices.kind != Kind::Custom => format!("{}-{day}", choices.kind.name()),
@@ -64,7 +64,7 @@ impl Draft {
         let title = choices.title.as_ref().map_or_else(|| choices.default_title(), Message::same);
         let format = ElectionFormat::new(
             choices.id.clone().unwrap_or(default_id),
-            choices.date.unwrap_or(stand_in),
+            choices.date.unwrap_or(default_date),
             text(&title),
         );
         let mut draft = Self { format, open: Vec::from_iter(choices.date.is_none().then_some(Open::Date)) };
@@ -73,7 +73,7 @@ impl Draft {
         draft.format.law.quorum = request.quorum.map(|quorum| unspanned(quorum.into()));
         draft.format.reading.push(ReadingFormat {
             columns: if is_inferred { Columns::Guessed } else { Columns::Stated },
-            ballot_paper: Some(if contests.iter().all(|contest| contest.is_paper_given || contest.follows.is_some()) {
+            ballot_paper: Some(if contests.iter().all(Contest::has_known_papers) {
                 BallotPaper::Given
             } else {
                 BallotPaper::AsFound
@@ -84,13 +84,8 @@ impl Draft {
             draft.format.contest.push(unspanned(format));
         }
         let votes: BTreeSet<bool> = contests.iter().map(|contest| contest.is_for_lists).collect();
-        match votes
-            .first()
-            .filter(|_| votes.len() == 1 && choices.kind == Kind::Majilis && choices.has_both_votes(request.law()))
-        {
-            Some(true) => draft.assume(&msg!("only-list-vote")),
-            Some(false) => draft.assume(&msg!("only-constituency-vote")),
-            None => {}
+        if votes.len() == 1 && choices.kind == Kind::Majilis && request.has_both_votes() {
+            draft.assume(&if votes.contains(&true) { msg!("only-list-vote") } else { msg!("only-constituency-vote") });
         }
         Ok(draft)
     }
@@ -139,9 +134,7 @@ impl Draft {
             Some(seats) if contest.papers.iter().any(|paper| paper.seats.is_some()) => {
                 return Err(msg!("seats-option-redundant", seats));
             }
-            None if is_local_list => {
-                return Err(msg!("maslikhat-seats-missing"));
-            }
+            None if is_local_list => return Err(msg!("maslikhat-seats-missing")),
             Some(seats @ 2..) if kind == Kind::Maslikhat && !all.iter().any(|other| other.is_for_lists) => {
                 return Err(msg!("seats-option-for-lists", seats));
             }
@@ -152,31 +145,28 @@ impl Draft {
         format.round = contest.is_runoff.then(|| unspanned(2));
         format.follows = contest.follows.map(|first| unspanned(all[first].id.clone()));
         format.date = request.second_date.filter(|_| contest.follows.is_some() && choices.date.is_some()).map(date);
-        let lacks_numbers = |part: &super::contests::Part| {
-            part.contains_ballots() && !part.table.has(Role::Ballot) && !part.table.has(Role::Voter)
-        };
-        let are_all_listed = request.paper.iter().any(|line| line.constituency.is_some());
+        let lacks_numbers = |part: &Part| part.contains_ballots() && !part.table.identifies_ballots();
+
         let assumed = [
-            (Assumption::BallotPaper, !contest.is_paper_given && contest.follows.is_none()),
+            (Assumption::BallotPaper, !contest.has_known_papers()),
             (
                 Assumption::Constituencies,
-                matches!(kind, Kind::MajilisConstituency | Kind::Senate) && !contest.is_runoff && !are_all_listed,
+                matches!(kind, Kind::MajilisConstituency | Kind::Senate)
+                    && !contest.is_runoff
+                    && !request.has_local_papers(),
             ),
             (Assumption::NoRepeats, contest.parts.iter().any(lacks_numbers)),
             (Assumption::Stations, true),
         ];
         format.assumed =
             assumed.into_iter().filter_map(|(assumption, applies)| applies.then_some(assumption)).collect();
-        let has_blank = |part: &super::contests::Part| {
+        let has_blank = |part: &Part| {
             let is_blank = |account| matches!(account, Account::Blank | Account::Overvoted);
-            !part.table.columns_where(|role| matches!(role, Role::Account(account) if is_blank(account))).is_empty()
+            part.table.has_where(|role| matches!(role, Role::Account(account) if is_blank(account)))
                 || part.labels.values().any(|(meaning, _)| matches!(meaning, Meaning::Account(account) if is_blank(*account) || *account == Account::Invalid))
         };
-        let needs_ballots = contest.kind != Kind::Custom
-            || choices.base == Some(saylau_tally::Base::Ballots)
-            || request.quorum.is_some()
-            || request.rule.is_some();
-        let is_zero = |part: &super::contests::Part| !part.contains_ballots() && (needs_ballots || has_blank(part));
+        let needs_ballots = request.needs_ballots() || request.rule.is_some();
+        let is_zero = |part: &Part| !part.contains_ballots() && (needs_ballots || has_blank(part));
         format.unstated_invalid = contest.parts.iter().any(is_zero).then_some(Zero::Zero);
         let most_options = contest.papers.iter().map(|paper| paper.names.len() as u64).max().unwrap_or(0).max(1);
         let votes_each =
@@ -218,12 +208,14 @@ impl Draft {
             let is_one_of_several = all.len() > 1;
             let in_title =
                 saylau_sources::titles::seats_in(&contest.id).filter(|_| is_one_of_several || choices.seats.is_none());
-            if let Some(title) = in_title.filter(|seats| Some(*seats) != choices.seats).map(|_| &contest.id) {
-                self.assume(&msg!("assumed-seats-from-title", title));
+            if in_title.is_some() && in_title != choices.seats {
+                self.assume(&msg!("assumed-seats-from-title", title = contest.id));
             }
             let seats =
                 in_title.or(choices.seats).or(contest.seats).or(contest.papers.first().and_then(|paper| paper.seats));
-            seats.is_none().then(|| self.leave_open(Open::Seats));
+            if seats.is_none() {
+                self.leave_open(Open::Seats);
+            }
             format.seats = Some(unspanned(seats.unwrap_or(1)));
         }
         if rule.is_ranked() || rule == Rule::Plurality {
@@ -231,12 +223,9 @@ impl Draft {
         }
         match choices.threshold {
             Some(Threshold::NotLessThan(share)) if rule == Rule::Majority => {
-                let bar = format_share(share);
-                self.assume(&msg!("assumed-inclusive-threshold", bar));
+                self.assume(&msg!("assumed-inclusive-threshold", bar = format_share(share)));
             }
-            None if rule != Rule::PartyList => {
-                self.assume(&msg!("assumed-majority"));
-            }
+            None if rule != Rule::PartyList => self.assume(&msg!("assumed-majority")),
             _ => {}
         }
         if choices.base.is_none() {
@@ -261,7 +250,7 @@ impl Draft {
             let pairs = part.table.joined(&[part.vote.columns(), vec![column]].concat());
             for (_, row) in super::places::distinct(part, &pairs) {
                 for name in part.vote.entries(row).filter_map(|(label, _)| part.name(label)) {
-                    all.entry(name.to_owned()).or_default().insert(id(part.table.rows.cell(row, column)));
+                    all.entry(name.to_owned()).or_default().insert(id(part.table.cell(row, column)));
                 }
             }
         }

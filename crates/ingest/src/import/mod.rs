@@ -44,6 +44,7 @@ mod versions;
 mod votes;
 pub mod words;
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use saylau_i18n::message::Message;
@@ -54,6 +55,7 @@ use saylau_sources::input::InputPath;
 use saylau_tally::sort::CompactSort;
 
 pub use self::choices::{DraftChoices, RankedChoices, title_of};
+use self::contests::Contest;
 use self::manifest::Draft;
 pub use self::options::{invalid_value, parse_flag};
 use self::paper::Paper;
@@ -64,7 +66,7 @@ pub use self::request::{ByProfile, Candidate, ReadOptions, Request, RowFilter};
 pub use self::role::Role;
 pub use self::side_table::{SideTable, side_table};
 use self::table::Table;
-use crate::checks::{self, Asker};
+use crate::checks::{self, Asker, Check};
 use crate::grouped::{Digests, DraftHints, Grouped};
 use crate::{Loaded, Options};
 
@@ -184,6 +186,19 @@ impl Described {
     }
 }
 
+/// Groups the items with equal keys, in the order in which the keys first occur.
+fn group_by<T, K: Ord>(items: impl IntoIterator<Item = T>, key: impl Fn(&T) -> K) -> Vec<Vec<T>> {
+    let (mut groups, mut indices) = (Vec::new(), BTreeMap::new());
+    for item in items {
+        let index = *indices.entry(key(&item)).or_insert(groups.len());
+        if index == groups.len() {
+            groups.push(Vec::new());
+        }
+        groups[index].push(item);
+    }
+    groups
+}
+
 fn open(request: &Request) -> Result<Input, ImportError> {
     let mut described = profiles::describe(request)?;
     if described.is_none() && exports::is_non_tabular(request) {
@@ -230,7 +245,7 @@ pub(crate) fn import_with(
     for contest in &contests {
         checks::parts::check(contest, request, &mut asker);
     }
-    if asker.has_asked(&[checks::Check::ChoiceUnknown, checks::Check::Reading, checks::Check::Rounds]) {
+    if asker.has_asked(&[Check::ChoiceUnknown, Check::Reading, Check::Rounds]) {
         asker.finish()?;
     }
 
@@ -251,17 +266,16 @@ pub(crate) fn import_with(
         checks::check_count(loaded, &draft.format, &tables, &mut asker);
     }
     asker.finish()?;
-    let has_ballots = tables.iter().any(|table| table.shape == Some(Shape::Ballots));
+    let has_ballots = tables.iter().any(Table::contains_ballots);
     Ok(Imported {
         toml: draft.to_toml(),
         files,
         open: draft.open,
         count,
         reading,
-        is_closed: has_ballots
-            .then(|| contests.iter().all(|contest| contest.is_paper_given || contest.follows.is_some())),
+        is_closed: has_ballots.then(|| contests.iter().all(Contest::has_known_papers)),
         lacks_second_date: request.second_date.is_none() && contests.iter().any(|contest| contest.follows.is_some()),
-        weight_decimals: tables.iter().filter_map(|table: &Table| Some(ballots::weight(table)?.decimals)).max(),
+        weight_decimals: tables.iter().filter_map(|table| Some(ballots::weight(table)?.decimals)).max(),
         cache,
     })
 }

@@ -82,7 +82,7 @@ impl<'r> Paper<'r> {
 
     /// Returns the line that has this name or code, after `--same`.
     pub(crate) fn line(&self, name: &str) -> Option<&'r Candidate> {
-        let name = self.is_given().then(|| self.renamed(name).unwrap_or(name))?;
+        let name = self.is_given().then(|| self.respelt(name))?;
         // A code may have been saved as a decimal number.
         let by_code = || self.lines.get(&key(name.strip_suffix(".0")?));
         self.look_alikes.get(name).or_else(|| self.lines.get(&key(name))).or_else(by_code).copied()
@@ -96,6 +96,16 @@ impl<'r> Paper<'r> {
             key(written) == key(spelling) && (written != name || kazakh_letters(written).eq(kazakh_letters(spelling)))
         };
         exact.or_else(|| same.iter().find(is_alike)).map(|(_, name)| name.as_str())
+    }
+
+    /// Returns a spelling after `--same`.
+    pub(crate) fn respelt<'s>(&'s self, spelling: &'s str) -> &'s str {
+        self.renamed(spelling).unwrap_or(spelling)
+    }
+
+    /// Returns the name of a place or contest after `--same`. A number stays, for it may be a candidate's code too.
+    pub(crate) fn respelt_place<'s>(&'s self, cell: &'s str) -> &'s str {
+        if cell.parse::<u64>().is_ok() { cell } else { self.respelt(cell) }
     }
 
     pub(crate) fn is_invalid(&self, label: &str) -> bool {

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use saylau_i18n::message::{Message, msg};
+use saylau_i18n::message::msg;
 use saylau_sources::natural::natural;
 use saylau_sources::nearest::nearest;
 use saylau_tally::count::Account;
@@ -13,7 +13,7 @@ use saylau_tally::sort::CompactSort;
 use super::contests::{BallotPaper, Contest, Part, is_contender};
 use super::paper::{Paper, key};
 use super::places::distinct;
-use super::{Answer, Argument, Candidate, Request, Role, words};
+use super::{Answer, Argument, Candidate, Request, Role, group_by, words};
 use crate::checks::{Asker, Check, listed};
 
 /// The constituency of a contest that needs one, if nothing names it.
@@ -39,8 +39,7 @@ pub(crate) fn fill(
     let found = names_by_constituency(contest);
     let is_listed = found.iter().flat_map(|(_, names)| names).any(|found| paper.line(found.name).is_some());
     let is_given = paper.is_given() && (is_listed || !is_one_of_several);
-    let has_local_lines = (!contest.is_for_lists || request.has_local_seats)
-        && request.paper.iter().any(|line| line.constituency.is_some());
+    let has_local_lines = (!contest.is_for_lists || request.has_local_seats) && request.has_local_papers();
     let lines = known_lines(first, if is_given { request.paper } else { &[] }, has_local_lines);
     let is_runoff = first.is_some() || request.is_paper_of_first_round;
     let by_place: FxHashMap<String, usize> =
@@ -53,12 +52,11 @@ pub(crate) fn fill(
         let has_a_name = |(_, own): &&(String, Vec<&str>)| {
             names.iter().any(|found| is_contender(found.name) && own.contains(&found.name))
         };
-        let by_names =
-            || {
-                constituency.is_empty().then(|| lines.iter().find(has_a_name)).flatten().or(lines
-                    .first()
-                    .filter(|_| lines.len() == 1 && (constituency.is_empty() || lines[0].0.is_empty())))
-            };
+        let by_names = || match &lines[..] {
+            [only] if constituency.is_empty() || only.0.is_empty() => Some(only),
+            lines if constituency.is_empty() => lines.iter().find(has_a_name),
+            _ => None,
+        };
         let own = by_place.get(&key(constituency)).map(|index| &lines[*index]).or_else(by_names);
         if own.is_none() && !lines.is_empty() {
             let (known, part) = (
@@ -66,23 +64,15 @@ pub(crate) fn fill(
                 names.first().map_or(&contest.parts[0], |found| found.part),
             );
             let text = msg!("constituency-name-unknown", constituency, known);
-            asker.ask(
-                if is_runoff { Check::Rounds } else { Check::ChoiceUnknown },
-                part.table.head.name.clone(),
-                text,
-                [],
-            );
+            asker.ask(if is_runoff { Check::Rounds } else { Check::ChoiceUnknown }, part.table.name(), text, []);
             continue;
         }
         let is_kept = |found: &&Found| found.has_votes || !is_runoff;
         let in_files: FxHashSet<&str> = names.iter().filter(is_kept).map(|found| found.name).collect();
-        let on_paper: FxHashSet<&str> = own.into_iter().flat_map(|(_, own)| own).copied().collect();
-        let mut options: Vec<String> = match own {
-            Some((_, own)) => {
-                own.iter().filter(|name| is_whole || in_files.contains(**name)).map(|name| (*name).to_owned()).collect()
-            }
-            None => Vec::new(),
-        };
+        let known = own.into_iter().flat_map(|(_, own)| own).copied();
+        let on_paper: FxHashSet<&str> = known.clone().collect();
+        let standing = known.filter(|name| is_whole || in_files.contains(name));
+        let mut options: Vec<String> = standing.map(str::to_owned).collect();
         for found in names.iter().filter(|found| !on_paper.contains(found.name)) {
             let role = words::option_role(found.name);
             let is_allowed = if request.choices.is_question() {
@@ -100,12 +90,11 @@ pub(crate) fn fill(
         if request.choices.is_question() {
             add_missing_answer(&mut options);
         } else if names.is_empty() && options.is_empty() {
-            let answer = Answer::new([Argument::placeholder("candidates", "FILE")], msg!("choice-names-or-table"));
             asker.ask(
                 Check::ChoiceUnknown,
-                contest.parts[0].table.head.name.clone(),
+                contest.parts[0].table.name(),
                 msg!("ask-candidates-missing"),
-                [answer],
+                [Answer::give_paper()],
             );
         }
         let constituency =
@@ -122,10 +111,11 @@ pub(crate) fn fill(
         }));
     }
     check_unplaced(contest, &found, asker);
-    if let ([only], true) = (&mut papers[..], contest.kind.in_constituencies()) {
-        only.constituency = Some(std::mem::take(&mut only.constituency))
-            .filter(|place| !place.is_empty())
-            .unwrap_or_else(|| UNNAMED.to_owned());
+    if let [only] = &mut papers[..]
+        && only.constituency.is_empty()
+        && contest.kind.in_constituencies()
+    {
+        UNNAMED.clone_into(&mut only.constituency);
     }
     (contest.papers, contest.is_paper_given) = (papers, is_given || request.choices.is_question());
     add_figures(contest, asker);
@@ -136,7 +126,7 @@ fn check_unplaced(contest: &Contest, found: &[(String, Vec<Found>)], asker: &mut
     if found.len() > 1 && found.iter().any(|(place, _)| place.is_empty()) {
         let part = contest.parts.iter().find(|part| part.constituency.is_none()).unwrap_or(&contest.parts[0]);
         let answer = Answer::new([Argument::placeholder("column", "constituency=N")], msg!("choice-named-in-column"));
-        asker.ask(Check::Reading, part.table.head.name.clone(), msg!("ask-which-constituency"), [answer]);
+        part.table.ask(asker, msg!("ask-which-constituency"), [answer]);
     }
 }
 
@@ -146,29 +136,20 @@ fn known_lines<'a>(
     given: &'a [Candidate],
     has_local_lines: bool,
 ) -> Vec<(String, Vec<&'a str>)> {
-    let mut lines: Vec<(String, Vec<&str>)> = Vec::new();
     if let Some(first) = first {
-        lines.extend(
-            first
-                .papers
-                .iter()
-                .map(|paper| (paper.constituency.clone(), paper.names.iter().map(String::as_str).collect())),
-        );
-    } else {
-        let mut known = FxHashMap::default();
-        for line in given.iter().filter(|line| line.constituency.is_some() == has_local_lines) {
-            let constituency = line.constituency.clone().unwrap_or_default();
-            let index = *known.entry(key(&constituency)).or_insert(lines.len());
-            lines.extend((index == lines.len()).then(|| (constituency, Vec::new())));
-            lines[index].1.push(&line.name);
-        }
+        let line =
+            |paper: &'a BallotPaper| (paper.constituency.clone(), paper.names.iter().map(String::as_str).collect());
+        return first.papers.iter().map(line).collect();
     }
-    lines
+    let place = |line: &Candidate| line.constituency.clone().unwrap_or_default();
+    let given = given.iter().filter(|line| line.constituency.is_some() == has_local_lines);
+    let papers = group_by(given, |line| key(&place(line)));
+    papers.iter().map(|lines| (place(lines[0]), lines.iter().map(|line| line.name.as_str()).collect())).collect()
 }
 
 /// Returns the constituency of a row, in its usual spelling.
 pub(crate) fn constituency_of<'c>(contest: &'c Contest, part: &'c Part, row: usize) -> &'c str {
-    let cell = part.constituency.map_or("", |column| part.table.rows.cell(row, column));
+    let cell = part.constituency.map_or("", |column| part.table.cell(row, column));
     contest.spellings.get(cell).map_or(cell, String::as_str)
 }
 
@@ -215,6 +196,13 @@ fn names_by_constituency<'c>(contest: &'c Contest) -> Vec<(String, Vec<Found<'c>
     all
 }
 
+/// Returns the answers for a name that is not on the ballot paper. `meant` is the most similar name that is.
+pub(super) fn answers_for_name(written: &str, meant: Option<&str>) -> Vec<Answer> {
+    let same = Argument { has_placeholder: meant.is_none(), ..Argument::same(written, meant.unwrap_or("NAME")) };
+    let meaning = if meant.is_some() { msg!("choice-same-name") } else { msg!("choice-spelling-of") };
+    vec![Answer::new([same], meaning), Answer::new([Argument::new("invalid", written)], msg!("choice-spoilt-ballots"))]
+}
+
 fn ask_about_name(found: &Found, paper: &[&str], is_runoff: bool, asker: &mut Asker) {
     let (written, table) = (&found.part.vote.labels[found.label], found.part.table);
     let meant = paper
@@ -222,16 +210,7 @@ fn ask_about_name(found: &Found, paper: &[&str], is_runoff: bool, asker: &mut As
         .copied()
         .find(|name| words::are_alike(written, name))
         .or_else(|| nearest(written, paper.iter().copied()));
-    let mut answers = vec![
-        match meant {
-            Some(meant) => Answer::new([Argument::same(written, meant)], msg!("choice-same-name")),
-            None => Answer::new(
-                [Argument { has_placeholder: true, ..Argument::same(written, "NAME") }],
-                msg!("choice-spelling-of"),
-            ),
-        },
-        Answer::new([Argument::new("invalid", written)], msg!("choice-spoilt-ballots")),
-    ];
+    let mut answers = answers_for_name(written, meant);
     let column = found.part.vote.column_of(found.label);
     let ignored = if found.label < found.part.vote.question.candidates.len() {
         table.column_option(Role::None, &[column])
@@ -240,7 +219,7 @@ fn ask_about_name(found: &Found, paper: &[&str], is_runoff: bool, asker: &mut As
     };
     answers.extend((!table.is_turned).then(|| Answer::new([ignored], msg!("choice-skip-value"))));
     let paper = listed(paper.iter().copied());
-    let text: Message = if is_runoff {
+    let text = if is_runoff {
         msg!("ask-not-in-first-round", written, paper)
     } else {
         msg!("ask-not-on-ballot", written, paper)
@@ -264,16 +243,18 @@ fn add_figures(contest: &mut Contest, asker: &mut Asker) {
     let mut figures: Vec<(Role, String, String, u64)> = Vec::new();
     for part in &contest.parts {
         let table = part.table;
-        let voters = table.column(Role::Account(Account::OnList)).filter(|_| part.contains_ballots());
-        for (column, place) in [(table.column(Role::Seats), part.constituency.as_slice()), (voters, &part.station)] {
-            let Some((column, role)) = column.and_then(|column| Some((column, table.roles[column]?))) else { continue };
+        let on_list = Role::Account(Account::OnList);
+        let voters = table.column(on_list).filter(|_| part.contains_ballots());
+        let seats = (Role::Seats, table.column(Role::Seats), part.constituency.as_slice());
+        for (role, column, place) in [seats, (on_list, voters, &part.station)] {
+            let Some(column) = column else { continue };
             let places = table.joined(place);
             let pairs = table.joined(&[place, &[column]].concat());
             let mut known = FxHashMap::default();
-            for (_, row) in
-                distinct(part, &pairs).into_iter().filter(|(_, row)| !table.rows.cell(*row, column).is_empty())
-            {
-                match words::figure(table.rows.cell(row, column)) {
+            for (_, row) in distinct(part, &pairs) {
+                let cell = table.cell(row, column);
+                match words::figure(cell) {
+                    _ if cell.is_empty() => {}
                     Some(figure) if *known.entry(places.code(row)).or_insert(figure) == figure => {
                         figures.push((
                             role,
@@ -283,13 +264,8 @@ fn add_figures(contest: &mut Contest, asker: &mut Asker) {
                         ));
                     }
                     _ => {
-                        let text = msg!(
-                            "place-figure-inconsistent",
-                            column = table.label(column),
-                            cell = table.rows.cell(row, column)
-                        );
-                        let ignored =
-                            Answer::new([table.column_option(Role::None, &[column])], msg!("choice-column-not-needed"));
+                        let text = msg!("place-figure-inconsistent", column = table.label(column), cell);
+                        let ignored = table.answer(Role::None, &[column], msg!("choice-column-not-needed"));
                         asker.ask(
                             Check::Reading,
                             table.place(row),
@@ -318,7 +294,7 @@ fn add_figures(contest: &mut Contest, asker: &mut Asker) {
     let has_seats = contest.papers.iter().any(|paper| paper.seats.is_some());
     if let Some(paper) = contest.papers.iter().find(|paper| has_seats && paper.seats.is_none()) {
         let text = msg!("seats-row-missing", constituency = paper.constituency);
-        let place = contest.parts[0].table.head.name.clone();
+        let place = contest.parts[0].table.name();
         asker.ask(Check::FigureMissing, place, text, [Answer::advice(msg!("hint-correct-file"))]);
     }
 }

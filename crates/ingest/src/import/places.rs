@@ -10,7 +10,7 @@ use super::paper::{Paper, is_mixed_case, key};
 use super::rows::Column;
 use super::table::Table;
 use super::words::are_alike;
-use super::{Answer, Request, Role, Shape};
+use super::{Answer, Request, Role};
 use crate::checks::{Asker, Check, listed};
 use saylau_tally::Kind;
 use saylau_tally::sort::CompactSort;
@@ -129,7 +129,7 @@ pub(crate) fn find_constituencies(
     }
     let is_stated = request.reading.states(Role::Constituency);
     let has_seats = request.has_local_seats || contest.parts.iter().any(|part| part.table.has(Role::Seats));
-    let has_local_papers = request.paper.iter().any(|line| line.constituency.is_some()) && !contest.is_for_lists;
+    let has_local_papers = request.has_local_papers() && !contest.is_for_lists;
     let must_split = (kind.in_constituencies() && !contest.is_for_lists)
         || (is_custom
             && (is_stated || has_seats || has_local_papers || (request.choices.is_ranked() && all_have(&named))));
@@ -148,12 +148,9 @@ pub(crate) fn find_constituencies(
         if (are_same && (must_split || (request.choices.decides() && !paper.is_given())) || would_be_added)
             && !(is_stated || contest.is_for_lists || has_local_papers || request.choices.is_question())
         {
-            ask_about_same_names(&contest.parts[0], &named, &places, asker);
+            ask_about_same_names(contest.parts[0].table, &named, &places, asker);
         }
-        let is_filled = |part: &Part| {
-            named(part.table)
-                .is_some_and(|column| part.rows.iter().any(|row| !part.table.rows.cell(row, column).is_empty()))
-        };
+        let is_filled = |part: &Part| named(part.table).is_some_and(|column| part.is_filled(column));
         if (must_split || are_local == Some(true)) && contest.parts.iter().any(is_filled) {
             return set_constituency(contest, &named);
         }
@@ -204,7 +201,7 @@ pub(crate) fn find_constituencies(
         let role = if may_split { Role::Constituency } else { Role::Contest };
         let apart = column
             .filter(|_| may_split || is_custom)
-            .map(|column| Answer::new([table.column_option(role, &[column])], msg!("choice-separate-results")));
+            .map(|column| table.answer(role, &[column], msg!("choice-separate-results")));
         let other = contest.parts.iter().find(|part| {
             !std::ptr::eq(part.table, table)
                 && part.contenders().all(|name| contest.parts[0].contenders().all(|own| own != name))
@@ -215,7 +212,7 @@ pub(crate) fn find_constituencies(
         let text = msg!("ask-disjoint-candidates", one, another);
         asker.doubt(
             Check::SeveralVotes,
-            table.head.name.clone(),
+            table.name(),
             text,
             apart.into_iter().chain(skip),
             "",
@@ -225,14 +222,14 @@ pub(crate) fn find_constituencies(
 }
 
 /// Asks whether constituencies that all have the same names are separate.
-fn ask_about_same_names(part: &Part, named: Finder, places: &BTreeMap<String, BTreeSet<&str>>, asker: &mut Asker) {
-    let column = named(part.table).unwrap_or(0);
+fn ask_about_same_names(table: &Table, named: Finder, places: &BTreeMap<String, BTreeSet<&str>>, asker: &mut Asker) {
+    let column = [named(table).unwrap_or(0)];
     let text = msg!("ask-identical-constituencies", names = listed(places.values().flatten().copied()));
     let answers = [
-        Answer::new([part.table.column_option(Role::Constituency, &[column])], msg!("choice-yes")),
-        Answer::new([part.table.column_option(Role::Place, &[column])], msg!("choice-no-add-up")),
+        table.answer(Role::Constituency, &column, msg!("choice-yes")),
+        table.answer(Role::Place, &column, msg!("choice-no-add-up")),
     ];
-    asker.ask(Check::SeveralVotes, part.table.head.name.clone(), text, answers);
+    asker.ask(Check::SeveralVotes, table.name(), text, answers);
 }
 
 /// Returns the columns that all parts have and that may name a constituency, the likeliest first.
@@ -263,8 +260,7 @@ fn follow(contest: &mut Contest, first: &Contest, named: Finder) {
     let known: BTreeSet<String> = first.papers.iter().map(|paper| key(&paper.constituency)).collect();
     for part in &mut contest.parts {
         let table = part.table;
-        let has_known =
-            |column: &usize| part.rows.iter().all(|row| known.contains(&key(table.rows.cell(row, *column))));
+        let has_known = |column: &usize| part.rows.iter().all(|row| known.contains(&key(table.cell(row, *column))));
         let areas = table.columns_where(|role| role.is_place() && role != Role::Station);
         part.constituency = named(table).or_else(|| areas.into_iter().chain([table.width()]).find(has_known));
     }
@@ -283,11 +279,10 @@ pub(crate) fn find_stations(contest: &mut Contest, paper: &Paper, asker: &mut As
     for part in &mut contest.parts {
         let table = part.table;
         let areas = table.columns_where(Role::is_place).into_iter().chain(part.constituency);
-        let is_filled = |column: &usize| part.rows.iter().any(|row| !table.rows.cell(row, *column).is_empty());
+        let is_filled = |column: &usize| part.is_filled(*column);
         let mut station: Vec<usize> = table.columns(Role::Station).into_iter().filter(is_filled).collect();
         if station.is_empty() {
-            let finest =
-                areas.filter(is_filled).max_by_key(|column| distinct(part, &table.rows.columns[*column]).len());
+            let finest = areas.filter(is_filled).max_by_key(|column| part.cells(*column).len());
             station.extend(finest.or((has_several_files || !part.contains_ballots()).then_some(table.width())));
         }
         part.station = station;
@@ -342,16 +337,16 @@ fn ask_about_empty(part: &Part, asker: &mut Asker) {
     let table = part.table;
     let is_uneven = |row: usize| table.rows.uneven.binary_search_by_key(&row, |(row, _)| *row).is_ok();
     let lacks = |row: usize, column: usize| {
-        table.rows.cell(row, column).is_empty()
+        table.cell(row, column).is_empty()
             && (part.contains_ballots() || Some(column) == part.constituency || Some(&column) == part.station.last())
     };
     for &column in part.station.iter().rev().chain(&part.constituency).filter(|column| table.has_empty(**column)) {
         let Some(row) = part.rows.iter().find(|row| lacks(*row, column) && !is_uneven(*row)) else { continue };
         let counted = (part.contains_ballots() && Some(column) != part.constituency)
-            .then(|| Answer::new([table.column_option(Role::None, &[column])], msg!("choice-ignore-column")));
+            .then(|| table.answer(Role::None, &[column], msg!("choice-ignore-column")));
         let skipped = Answer::new(
             [table.skip_option(column, "")],
-            if table.shape == Some(Shape::Ballots) { msg!("choice-skip-rows") } else { msg!("choice-sum-rows") },
+            if table.contains_ballots() { msg!("choice-skip-rows") } else { msg!("choice-sum-rows") },
         );
         let advice = Answer::advice(msg!("hint-fill-in-place"));
         let text = msg!("ask-row-without-place", column = table.label(column));
@@ -362,8 +357,9 @@ fn ask_about_empty(part: &Part, asker: &mut Asker) {
 /// Asks about a constituency of totals that `--same` names, since only those of ballots are renamed.
 fn ask_about_renamed(part: &Part, paper: &Paper, asker: &mut Asker) {
     let Some(column) = part.constituency.filter(|_| !part.contains_ballots()) else { return };
-    for (cell, row) in distinct(part, &part.table.rows.columns[column]) {
-        if let Some(name) = paper.renamed(cell).filter(|name| *name != cell && cell.parse::<u64>().is_err()) {
+    for (cell, row) in part.cells(column) {
+        let name = paper.respelt_place(cell);
+        if name != cell {
             let text = msg!("same-cannot-rename");
             asker.ask(
                 Check::Reading,
@@ -413,7 +409,7 @@ fn spellings(parts: &[Part], paper: &Paper) -> BTreeMap<String, String> {
     for part in parts.iter().filter(|part| part.contains_ballots()) {
         let columns = [part.constituency, part.table.column(Role::Region), part.station.last().copied()];
         for (level, column) in columns.into_iter().enumerate().filter_map(|(level, column)| Some((level, column?))) {
-            all.extend(distinct(part, &part.table.rows.columns[column]).into_iter().map(|(cell, _)| (level, cell)));
+            all.extend(part.cells(column).into_iter().map(|(cell, _)| (level, cell)));
         }
     }
     let mut usual: FxHashMap<(usize, String), &str> = FxHashMap::default();
@@ -421,8 +417,7 @@ fn spellings(parts: &[Part], paper: &Paper) -> BTreeMap<String, String> {
     let mut all = Vec::from_iter(all);
     all.compact_sort_by_key(|(_, cell)| !is_mixed_case(cell));
     for (level, cell) in all {
-        // A number may be the code of a candidate too.
-        let name = paper.renamed(cell).filter(|_| cell.parse::<u64>().is_err()).unwrap_or(cell);
+        let name = paper.respelt_place(cell);
         let name = *usual.entry((level, key(name))).or_insert(name);
         if name != cell && cell.contains(char::is_alphabetic) {
             found.insert(cell.to_owned(), name.to_owned());

@@ -69,14 +69,11 @@ impl Profile {
 pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportError> {
     let choices = &request.choices;
     // Profiles do not state which answer means yes, which vote is for lists, or which files have a runoff.
-    let says_enough =
-        !choices.is_question() && !choices.has_both_votes(request.law()) && request.second_round.is_empty();
+    let is_applicable = !choices.is_question() && !request.has_both_votes() && request.second_round.is_empty();
     let chosen = match &request.reading.profile {
-        ByProfile::Named(profile) if says_enough => Some(profile),
-        ByProfile::Named(_) => {
-            return Err(msg!("profile-not-applicable").into());
-        }
-        ByProfile::Recognised if says_enough && !request.reading.is_strict && request.paper.is_empty() => None,
+        ByProfile::Named(profile) if is_applicable => Some(profile),
+        ByProfile::Named(_) => return Err(msg!("profile-not-applicable").into()),
+        ByProfile::Recognised if is_applicable && !request.reading.is_strict && request.paper.is_empty() => None,
         _ => return Ok(None),
     };
     let (paths, mut taken) = (files::expand(request.files)?, BTreeSet::from(["election.toml".to_owned()]));

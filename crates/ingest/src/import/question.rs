@@ -80,6 +80,16 @@ impl Answer {
         Self::new([], meaning)
     }
 
+    /// Creates the answer that supplies the ballot paper.
+    pub(super) fn give_paper() -> Self {
+        Self::new([Argument::placeholder("candidates", "FILE")], msg!("choice-names-or-table"))
+    }
+
+    /// Creates an answer that selects one contest or sheet with `option`.
+    pub(super) fn only(option: &'static str, name: &str) -> Self {
+        Self::new([Argument::new(option, name)], msg!("choice-only-this"))
+    }
+
     /// Returns `true` if the answer can be applied as is: it is more than advice, and has no placeholder.
     pub fn is_complete(&self) -> bool {
         !self.arguments.is_empty() && self.arguments.iter().all(|argument| !argument.has_placeholder)
@@ -166,8 +176,8 @@ impl ToMessage for ImportError {
     fn to_message(&self) -> Message {
         match self {
             Self::File(error) => error.to_message(),
-            Self::Usage(error) => error.to_message(),
-            Self::Questions(error) => joined(error.iter().flat_map(Question::lines), "\n").to_message(),
+            Self::Usage(message) => message.clone(),
+            Self::Questions(questions) => joined(questions.iter().flat_map(Question::lines), "\n"),
         }
     }
 }

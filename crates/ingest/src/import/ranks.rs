@@ -1,6 +1,6 @@
 //! Finds the columns of ranked ballots, and asks where numbers may be ranks or points.
 
-use saylau_i18n::message::{Message, msg};
+use saylau_i18n::message::msg;
 use saylau_sources::form::{Question, ValueKind};
 use saylau_tally::count::Account;
 
@@ -38,8 +38,10 @@ pub(crate) fn rank_column(table: &Table) -> Option<usize> {
     }
 }
 
-fn headers(table: &Table, columns: &[usize]) -> Message {
-    listed(columns.iter().map(|column| table.headers[*column].as_str()))
+/// Asks what the numbers in `columns` mean.
+fn ask_about_numbers(table: &Table, columns: &[usize], answers: impl IntoIterator<Item = Answer>, asker: &mut Asker) {
+    let headers = listed(columns.iter().map(|column| table.headers[*column].as_str()));
+    table.ask(asker, msg!("ask-number-meaning", headers), answers);
 }
 
 /// Finds ranks and numbered choices by their headers, or by their cells under a ranked rule.
@@ -51,9 +53,7 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
         }
     }
     let is_ranked = request.choices.is_ranked();
-    let role_of = |table: &Table, column: usize| {
-        words::match_header(&table.headers[column]).filter(|(_, how)| *how < Match::Part).map(|(role, _)| role)
-    };
+
     if request.reading.is_strict || table.has(Role::Option) {
         return;
     }
@@ -74,24 +74,16 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
             () if table.has_numbers(series[0]) && (has_choice || !is_ranked) => continue,
             () if table.has_numbers(series[0]) && !says_rank => {
                 let answers = [
-                    Answer::new([table.column_option(Role::Preference, &series)], msg!("choice-candidate-numbers")),
-                    Answer::new([table.column_option(Role::Rank, &series)], msg!("choice-ranks")),
+                    table.answer(Role::Preference, &series, msg!("choice-candidate-numbers")),
+                    table.answer(Role::Rank, &series, msg!("choice-ranks")),
                 ];
-                asker.ask(
-                    Check::Reading,
-                    table.head.name.clone(),
-                    msg!("ask-number-meaning", headers = headers(table, &series)),
-                    answers,
-                );
-                return;
+                return ask_about_numbers(table, &series, answers, asker);
             }
             () if says_rank || is_ranked => Role::Preference,
             () if has_choice || table.has_numbers(series[1]) => continue,
             () => Role::Choice,
         };
-        for column in series {
-            table.infer(column, role);
-        }
+        table.infer_all(series, role);
     }
     for column in table.open_columns() {
         let is_order = |cell: &str| cell.split('>').filter(|name| name.contains(char::is_alphabetic)).count() > 1;
@@ -100,7 +92,7 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
         {
             table.infer(column, Role::Preference);
         } else if has_choice
-            && role_of(table, column) == Some(Role::Rank)
+            && words::exact_role(&table.headers[column]) == Some(Role::Rank)
             && !table.has_numbers(column)
             && table.mostly(column, |cell| headings::rank(cell).is_some())
         {
@@ -111,9 +103,9 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
         let header = &table.headers[*column];
         let is_about_row = columns::is_descriptive(table, *column) || words::is(header, "ballot-count");
         headings::split(header).is_some()
-            || (!header.is_empty() && !has_choice && role_of(table, *column).is_none() && !is_about_row)
+            || (!header.is_empty() && !has_choice && words::exact_role(header).is_none() && !is_about_row)
     };
-    let open: Vec<usize> = table.open_columns().into_iter().filter(may_be_candidate).collect();
+    let open = table.open_where(may_be_candidate);
     for (_, group) in grids::by_title(table, &open) {
         let is_rank = |cell: &str| headings::rank(cell).is_some_and(|rank| rank <= group.len() as u64);
         let has_ranks = |column: &usize| {
@@ -123,9 +115,7 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
         let cells = || own.iter().flat_map(|column| table.filled(*column)).map(|value| value.text);
         let has_ordinals = || cells().any(|cell| is_rank(&cell) && figure(&cell).is_none());
         if own.len() > 1 && cells().any(|cell| headings::rank(&cell) > Some(1)) && (is_ranked || has_ordinals()) {
-            for column in own {
-                table.infer(column, Role::Rank);
-            }
+            table.infer_all(own, Role::Rank);
         }
     }
 }
@@ -137,79 +127,72 @@ pub(crate) fn complete(table: &mut Table, request: &Request, asker: &mut Asker) 
     }
     if table.has(Role::Preference) || table.columns(Role::Rank).len() > 1 {
         let is_count = |column: &usize| match table.roles[*column] {
-            None => words::is(&table.headers[*column], "ballot-count") && table.has_numbers(*column),
+            None => table.header_is(*column, "ballot-count") && table.has_numbers(*column),
             Some(role) => matches!(role, Role::Votes | Role::Account(Account::InBoxes)),
         };
-        if let ([column], false) =
-            (&(0..table.width()).filter(is_count).collect::<Vec<_>>()[..], table.has(Role::Weight))
+        if let [column] = (0..table.width()).filter(is_count).collect::<Vec<_>>()[..]
+            && !table.has(Role::Weight)
         {
-            table.infer(*column, Role::Weight);
+            table.infer(column, Role::Weight);
         }
     }
-    let names_ballots = table.has(Role::Voter) || table.has(Role::Ballot);
-    let has_votes = !table
-        .columns_where(|role| {
-            role.is_figure() || matches!(role, Role::Choice | Role::Party | Role::Rank | Role::Preference | Role::Score)
-        })
-        .is_empty();
+    let names_ballots = table.identifies_ballots();
+    let has_votes = table.has_where(|role| {
+        role.is_figure() || matches!(role, Role::Choice | Role::Party | Role::Rank | Role::Preference | Role::Score)
+    });
     let mut figures = unknown_figures(table);
     // The ballot paper may have named the columns of the candidates.
     let options = table.columns(Role::Option);
-    let is_of_paper = names_ballots && !options.iter().all(|column| has_marks(table, *column));
+    let are_named_by_paper = names_ballots && !options.iter().all(|column| has_marks(table, *column));
     figures.extend(
-        options.iter().filter(|column| is_of_paper && !is_stated(request, Role::Option) && table.has_numbers(**column)),
+        options.iter().filter(|column| {
+            are_named_by_paper && !request.reading.states(Role::Option) && table.has_numbers(**column)
+        }),
     );
-    let weights: Vec<usize> = figures.extract_if(.., |column| words::is(&table.headers[*column], "weight")).collect();
+    let weights: Vec<usize> = figures.extract_if(.., |column| table.header_is(*column, "weight")).collect();
     if request.choices.is_ranked()
         && table.has(Role::Choice)
         && figures.len() > 1
         && columns(table).is_empty()
         && !names_ballots
     {
-        let text = msg!("ranks-transposed");
-        let advice = msg!("hint-transpose-ranks");
-        return asker.ask(Check::Reading, table.head.name.clone(), text, [Answer::advice(advice)]);
+        return table.ask(asker, msg!("ranks-transposed"), [Answer::advice(msg!("hint-transpose-ranks"))]);
     }
     for (title, group) in grids::by_title(table, &figures) {
         let is_ranking = |row: usize| {
-            let numbers: Vec<u64> = group.iter().filter_map(|column| figure(table.rows.cell(row, *column))).collect();
+            let numbers: Vec<u64> = group.iter().filter_map(|column| figure(table.cell(row, *column))).collect();
             numbers.contains(&1) && numbers.iter().all(|number| *number <= group.len() as u64)
         };
-        let look_ranked = || table.columns_where(Role::is_place).is_empty() && table.counted.iter().all(is_ranking);
+        let look_ranked = || !table.has_where(Role::is_place) && table.counted.iter().all(is_ranking);
         let contains_ballots = (title.is_some() && table.form.is_some())
-            || is_of_paper
+            || are_named_by_paper
             || (!has_votes && (names_ballots || look_ranked()));
         if group.len() > 1 && contains_ballots && !group.iter().all(|column| has_marks(table, *column)) {
-            let answer = |role, meaning| Answer::new([table.column_option(role, &group)], meaning);
+            let answer = |role, meaning| table.answer(role, &group, meaning);
             let answers = [answer(Role::Rank, msg!("choice-ranks")), answer(Role::Score, msg!("choice-points"))];
             let unweighted = || [table.column_option(Role::Score, &group), table.column_option(Role::None, &weights)];
             let weighted = (!weights.is_empty()).then(|| Answer::new(unweighted(), msg!("choice-weighted-points")));
             let answers = answers.into_iter().chain(weighted).chain([answer(Role::None, msg!("choice-not-needed"))]);
-            asker.ask(
-                Check::Reading,
-                table.head.name.clone(),
-                msg!("ask-number-meaning", headers = headers(table, &group)),
-                answers,
-            );
+            ask_about_numbers(table, &group, answers, asker);
         }
     }
 }
 
-fn is_stated(request: &Request, role: Role) -> bool {
-    request.reading.columns.iter().any(|option| Role::parse_option(option).is_ok_and(|(own, _)| own == role))
-}
-
 /// Returns the numbers that a row has in `columns`.
 fn numbers(table: &Table, row: usize, columns: &[usize], question: &Question) -> Vec<u64> {
-    let cells = columns.iter().map(|column| table.rows.cell(row, *column));
+    let cells = columns.iter().map(|column| table.cell(row, *column));
     let cells = cells.filter(|cell| !question.blank.iter().any(|blank| blank == cell));
     cells.filter_map(|cell| question.same.get(cell).map_or(cell, String::as_str).parse().ok()).collect()
+}
+
+fn points(table: &Table, row: usize, columns: &[usize], question: &Question) -> u64 {
+    numbers(table, row, columns, question).into_iter().fold(0, u64::saturating_add)
 }
 
 /// Returns the most points that one ballot gives, or `None` if the ballots have no points.
 pub(super) fn most_points(part: &Part) -> Option<u64> {
     let (question, columns) = (&part.vote.question, part.vote.columns());
-    let points = |row: usize| numbers(part.table, row, &columns, question).into_iter().fold(0, u64::saturating_add);
+    let points = |row: usize| points(part.table, row, &columns, question);
     (question.holds == ValueKind::Scores).then(|| part.rows.iter().map(points).fold(1, u64::max))
 }
 
@@ -234,16 +217,13 @@ pub(crate) fn begin_at_zero(table: &Table, columns: &[usize], question: &Questio
 
 /// Asks about ranks and points that may mean something else.
 pub(crate) fn check(table: &Table, asker: &mut Asker) {
-    let place = || table.head.name.clone();
     for question in table.votes.iter().map(|vote| &vote.question) {
         let columns: Vec<usize> = question.rank.map_or_else(|| question.positions().collect(), |rank| vec![rank.0]);
         let count = |test: &dyn Fn(&[u64]) -> bool| share(table, &columns, question, test);
-        if question.rank.is_some() && !table.has(Role::Ballot) && !table.has(Role::Voter) {
-            let answer = |column: usize| {
-                Answer::new([table.column_option(Role::Ballot, &[column])], msg!("choice-identifies-ballot"))
-            };
+        if question.rank.is_some() && !table.identifies_ballots() {
+            let answer = |column: usize| table.answer(Role::Ballot, &[column], msg!("choice-identifies-ballot"));
             let text = msg!("ask-ballot-id-column");
-            asker.ask(Check::Reading, place(), text, table.open_columns().into_iter().take(4).map(answer));
+            table.ask(asker, text, table.open_columns().into_iter().take(4).map(answer));
         } else if question.holds == ValueKind::Ranks || question.rank.is_some() {
             let (with_zero, all) = count(&|numbers| has_once(numbers, 0));
             let (odd, _) = count(&|numbers| {
@@ -254,25 +234,21 @@ pub(crate) fn check(table: &Table, asker: &mut Asker) {
                     Answer::new([Argument::new("confirm", FROM_ZERO)], msg!("choice-zero-first")),
                     Answer::new([Argument::same("0", "-")], msg!("choice-zero-unranked")),
                 ];
-                asker.ask(Check::Reading, place(), msg!("ask-zero-rank"), answers);
+                table.ask(asker, msg!("ask-zero-rank"), answers);
             } else if question.rank.is_none() && 4 * odd > all {
                 let last = columns.len();
                 let reversed = (1..=last).map(|rank| Argument::same(&(last + 1 - rank).to_string(), &rank.to_string()));
                 let answers = [Answer::new(reversed, msg!("choice-highest-first"))];
                 let text = msg!("ask-irregular-ranks", odd, all);
-                asker.doubt(Check::Reading, place(), text, answers, "ranks", msg!("choice-are-ranks"));
+                asker.doubt(Check::Reading, table.name(), text, answers, "ranks", msg!("choice-are-ranks"));
             }
         } else if let (ValueKind::Scores, Some(weight)) = (question.holds, table.column(Role::Weight)) {
-            let is_spread = |row: usize| {
-                let points: u64 =
-                    numbers(table, row, &columns, question).iter().fold(0, |sum, points| sum.saturating_add(*points));
-                figure(table.rows.cell(row, weight)) == Some(points)
-            };
+            let is_spread =
+                |row: usize| figure(table.cell(row, weight)) == Some(points(table, row, &columns, question));
             if table.counted.iter().any(is_spread) {
-                let answers =
-                    [Answer::new([table.column_option(Role::None, &[weight])], msg!("choice-already-weighted"))];
+                let answers = [table.answer(Role::None, &[weight], msg!("choice-already-weighted"))];
                 let text = msg!("ask-points-weighted", column = table.label(weight));
-                asker.doubt(Check::Reading, place(), text, answers, "weight", msg!("choice-apply-weight"));
+                asker.doubt(Check::Reading, table.name(), text, answers, "weight", msg!("choice-apply-weight"));
             }
         }
     }

@@ -2,15 +2,17 @@
 
 use std::collections::BTreeSet;
 
-use rustc_hash::{FxHashMap, FxHashSet};
+use rustc_hash::FxHashSet;
 use saylau_i18n::message::{Message, msg};
 use saylau_sources::opening::OpenSettings;
+use saylau_tally::count::Account;
 
 use super::contests::Contest;
+use super::head::{parse_rows, sheet_name};
 use super::paper::Meaning;
 use super::question::printable;
 use super::table::{RowKind, Table};
-use super::{Argument, Request, Role, ballots, joined};
+use super::{Argument, Request, Role, ballots, group_by, joined};
 use crate::checks::listed;
 
 /// How many distinct values of a column are shown.
@@ -30,7 +32,7 @@ pub struct Reading {
 }
 
 /// What a row of a table holds.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Shape {
     /// One ballot, or one mark of a ballot.
     Ballots,
@@ -41,7 +43,7 @@ pub enum Shape {
 }
 
 /// How files with the same columns were read.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct TableReading {
     /// The files or sheets, as messages name them.
     pub files: Vec<String>,
@@ -97,41 +99,29 @@ pub struct RowReading {
 impl Reading {
     pub(crate) fn new(tables: &[Table], contests: &[Contest], request: &Request) -> Self {
         let mut reading = Self::default();
-        let (mut known, mut listed_files) = (FxHashMap::default(), BTreeSet::new());
-        for table in tables {
-            let columns: Vec<_> = table
-                .headers
-                .iter()
-                .zip(table.roles.iter().map(|role| role.map(Role::name)))
-                .take(table.width())
-                .collect();
-            let index = *known.entry((table.shape, table.is_runoff, columns)).or_insert(reading.tables.len());
-            if let Some(same) = reading.tables.get_mut(index) {
-                same.files.push(table.head.name.clone());
-            } else {
-                let (head, mut new) = (&table.head, TableReading::new(table));
-                if listed_files.insert(&*head.path) {
-                    new.sheets = head.path.sheet_names(&OpenSettings { sheet: None, ..head.opening.clone() });
-                }
-                reading.tables.push(new);
+        let mut listed_files = BTreeSet::new();
+        let layouts = group_by(tables, |&table| {
+            (table.shape, table.is_runoff, &table.headers[..table.width()], &table.roles[..table.width()])
+        });
+        for tables in layouts {
+            let (head, mut new) = (&tables[0].head, TableReading::new(tables[0]));
+            new.files = tables.into_iter().map(Table::name).collect();
+            if listed_files.insert(&*head.path) {
+                new.sheets = head.path.sheet_names(&OpenSettings { sheet: None, ..head.opening.clone() });
             }
+            reading.tables.push(new);
         }
         for filter in &request.reading.filters {
             reading.assumptions.push(msg!("rows-skipped", option = filter.option()));
         }
         reading.assumptions.extend(describe_weights(tables));
         reading.notes.clone_from(&reading.assumptions);
-        let parts = || {
-            contests.iter().flat_map(|contest| &contest.parts).filter(|part| part.contains_ballots() && !part.is_spoilt)
-        };
-        let blank = parts().flat_map(|part| {
-            let blank = part
-                .labels
-                .iter()
-                .filter(|(_, (meaning, _))| *meaning == Meaning::Account(saylau_tally::count::Account::Blank));
-            blank.map(|(label, _)| part.vote.labels[*label].as_str())
-        });
-        let blank: Vec<&str> = blank.collect();
+        let parts = contests
+            .iter()
+            .flat_map(|contest| &contest.parts)
+            .filter(|part| part.contains_ballots() && !part.is_spoilt);
+        let blank: Vec<&str> =
+            parts.flat_map(|part| part.labels_for(Meaning::Account(Account::Blank))).map(String::as_str).collect();
         reading.notes.extend((!blank.is_empty()).then(|| msg!("counted-as-blank", values = listed(blank))));
         reading
     }
@@ -208,7 +198,7 @@ impl TableReading {
             // On ballots, a value that few rows share may tell who voted how.
             let is_private = matches!(role, Some(Role::Voter | Role::Ballot))
                 || table.reduced.contains_key(&column)
-                || (table.shape == Some(Shape::Ballots)
+                || (table.contains_ballots()
                     && role.is_none_or(|role| matches!(role, Role::None | Role::Time))
                     && table.has(Role::Voter));
             let values = table.values(column).into_iter().filter(|value| !value.text.is_empty() && !is_private);
@@ -228,10 +218,10 @@ impl TableReading {
                 RowKind::Note => "note",
                 RowKind::LeftOut => "left-out",
             },
-            cells: (0..table.width()).map(|column| table.rows.cell(row, column).to_owned()).collect(),
+            cells: table.row_cells(row),
         };
         let uncounted = (ROWS..table.rows.lines.len()).filter(|row| table.kinds[*row] != RowKind::Counted);
-        let sampled = super::head::parse_rows(&head.text, head.opening.delimiter).filter(|row| row.line >= head.data.0);
+        let sampled = parse_rows(&head.text, head.opening.delimiter).filter(|row| row.line >= head.data.0);
         let rows = match table.rows.lines.len() {
             0 => sampled
                 .take(ROWS)
@@ -241,11 +231,7 @@ impl TableReading {
         };
         Self {
             files: vec![head.name.clone()],
-            sheet: head
-                .read_as
-                .as_ref()
-                .filter(|read_as| saylau_sources::opening::is_workbook(Some(read_as)))
-                .and_then(|read_as| read_as.part.clone()),
+            sheet: sheet_name(head.read_as.as_ref()).map(str::to_owned),
             sheets: Vec::new(),
             delimiter: head.opening.delimiter,
             encoding: head.read_as.as_ref().and_then(|read_as| read_as.encoding.clone()),
@@ -283,20 +269,17 @@ impl TableReading {
 
     /// Returns the `--column` options that state the roles.
     fn options(&self) -> Vec<Argument> {
-        let mut roles: Vec<(Role, Vec<String>)> = Vec::new();
         let role = |column: &ColumnReading| column.role.unwrap_or(Role::None);
-        for run in self.columns.chunk_by(|left, right| role(left) == role(right)) {
+        let range = |run: &&[ColumnReading]| {
             let (first, last) = (run[0].position, run[run.len() - 1].position);
             let is_header = self.columns.iter().any(|column| column.header == first.to_string());
-            let range = if first == last && !is_header { first.to_string() } else { format!("{first}-{last}") };
-            match roles.iter_mut().find(|(known, _)| *known == role(&run[0])) {
-                Some((_, ranges)) => ranges.push(range),
-                None => roles.push((role(&run[0]), vec![range])),
-            }
-        }
-        roles
-            .into_iter()
-            .map(|(role, ranges)| Argument::new("column", format_args!("{}={}", role.name(), ranges.join(","))))
-            .collect()
+            if first == last && !is_header { first.to_string() } else { format!("{first}-{last}") }
+        };
+        let option = |runs: Vec<&[ColumnReading]>| {
+            let ranges: Vec<String> = runs.iter().map(range).collect();
+            Argument::new("column", format_args!("{}={}", role(&runs[0][0]).name(), ranges.join(",")))
+        };
+        let runs = self.columns.chunk_by(|left, right| role(left) == role(right));
+        group_by(runs, |run| role(&run[0])).into_iter().map(option).collect()
     }
 }

@@ -9,10 +9,10 @@ use saylau_manifest::manifest::RuleFormat;
 use saylau_sources::form::Keep;
 use saylau_sources::input::InputPath;
 use saylau_sources::sheet::one_line;
-use saylau_tally::Threshold;
 use saylau_tally::law::Edition;
+use saylau_tally::{Base, Kind, Threshold};
 
-use super::{Argument, DraftChoices, Profile};
+use super::{Argument, DraftChoices, Profile, Role, cells};
 use crate::Options;
 use crate::grouped::Digests;
 
@@ -80,6 +80,21 @@ impl<'a> Request<'a> {
     /// Returns the edition of the law that is named, or else the one in force on the day of voting.
     pub fn law(&self) -> Option<&'static Edition> {
         self.edition.or_else(|| self.choices.date.and_then(Edition::on))
+    }
+
+    /// Returns `true` if the law fills the seats both from party lists and in constituencies.
+    pub(crate) fn has_both_votes(&self) -> bool {
+        self.choices.has_both_votes(self.law())
+    }
+
+    /// Returns `true` if the ballot paper names constituencies.
+    pub(crate) fn has_local_papers(&self) -> bool {
+        self.paper.iter().any(|line| line.constituency.is_some())
+    }
+
+    /// Returns `true` if the law, the rule's base or a quorum depends on the number of ballots cast.
+    pub(crate) fn needs_ballots(&self) -> bool {
+        self.choices.kind != Kind::Custom || self.choices.base == Some(Base::Ballots) || self.quorum.is_some()
     }
 }
 
@@ -168,10 +183,16 @@ impl RowFilter {
         let (cell, value) = (one_line(cell.trim()).to_lowercase(), self.value.to_lowercase());
         // A day stands for all of its timestamps.
         let is_value = |value: &str| {
-            cell == value
-                || (super::cells::day_part(&cell.to_uppercase()) == value && !super::cells::days(value).is_empty())
+            cell == value || (cells::day_part(&cell.to_uppercase()) == value && !cells::days(value).is_empty())
         };
         is_value(&value) || value.split(',').map(str::trim).any(is_value)
+    }
+
+    /// Returns `true` if the `filters` on one column leave out a row or file that goes by these `names`.
+    pub(crate) fn leave_out<'f>(filters: impl Iterator<Item = &'f Self>, names: &[&str]) -> bool {
+        let (only, skip): (Vec<_>, Vec<_>) = filters.partition(|filter| filter.is_only);
+        let matches = |filter: &&Self| names.iter().any(|name| filter.matches(name));
+        skip.iter().any(matches) || (!only.is_empty() && !only.iter().any(matches))
     }
 
     pub(crate) fn option(&self) -> Argument {
@@ -187,7 +208,12 @@ impl fmt::Display for RowFilter {
 
 impl ReadOptions {
     /// Returns `true` if `--column` gives this role to some column.
-    pub(crate) fn states(&self, role: super::Role) -> bool {
-        self.columns.iter().any(|option| super::Role::parse_option(option).is_ok_and(|(own, _)| own == role))
+    pub(crate) fn states(&self, role: Role) -> bool {
+        self.columns.iter().any(|option| Role::parse_option(option).is_ok_and(|(own, _)| own == role))
+    }
+
+    /// Returns `true` if `--invalid` makes an empty choice a spoilt ballot.
+    pub(crate) fn is_empty_invalid(&self) -> bool {
+        self.invalid.iter().any(String::is_empty)
     }
 }

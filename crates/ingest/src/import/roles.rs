@@ -24,11 +24,9 @@ pub(crate) fn resolve(table: &Table, columns: &str) -> Result<Vec<usize>, Messag
 /// Like [`resolve`], given the headers, of which the first `width` are those of the file.
 pub(super) fn resolve_in(headers: &[String], width: usize, columns: &str) -> Result<Vec<usize>, Message> {
     let by_header = |name: &str| {
-        let exact = headers.iter().position(|header| !header.is_empty() && header == name.trim());
-        let folded = || {
-            headers.iter().position(|header| !header.is_empty() && header.to_lowercase() == name.trim().to_lowercase())
-        };
-        exact.or_else(folded).or((name == "sheet").then_some(width))
+        let find = |test: &dyn Fn(&str) -> bool| headers.iter().position(|header| !header.is_empty() && test(header));
+        let folded = || find(&|header| header.to_lowercase() == name.trim().to_lowercase());
+        find(&|header| header == name.trim()).or_else(folded).or((name == "sheet").then_some(width))
     };
     if let Some(column) = columns.strip_prefix('"').and_then(|name| name.strip_suffix('"')).and_then(by_header) {
         return Ok(vec![column]);
@@ -67,9 +65,10 @@ pub(crate) fn apply_options(tables: &mut [Table], request: &Request) -> Result<(
     }
     for filter in &request.reading.filters {
         let add = |table: &mut Table, columns: Vec<usize>| {
-            let own =
-                columns.into_iter().filter(|column| *column < table.width()).map(|column| (column, filter.clone()));
-            table.filters.extend(own.collect::<Vec<_>>());
+            let width = table.width();
+            table
+                .filters
+                .extend(columns.into_iter().filter(|column| *column < width).map(|column| (column, filter.clone())));
         };
         for_each_with(tables, &filter.column, add)
             .map_err(|why| msg!("code-with-detail", text = filter.option(), detail = why))?;
@@ -104,17 +103,15 @@ pub(crate) fn assign(table: &mut Table, request: &Request, paper: &Paper, asker:
         by_names(table, request, paper);
     }
     by_headers(table, request, asker);
-    if !table.has(Role::Option) && (!table.has(Role::Choice) || request.choices.has_both_votes(request.law())) {
+    if !table.has(Role::Option) && (!table.has(Role::Choice) || request.has_both_votes()) {
         let is_listed = |column: &usize| table.mostly(*column, |cell| paper.line(cell).is_some());
-        let listed: Vec<usize> = table.open_columns().into_iter().filter(is_listed).collect();
+        let listed = table.open_where(is_listed);
         let has_text = listed.iter().any(|column| !table.has_numbers(*column));
         let role = if request.choices.is_ranked() && listed.len() > 1 { Role::Preference } else { Role::Choice };
-        for column in listed
-            .iter()
-            .filter(|column| if has_text { !table.has_numbers(**column) } else { listed.len() == 1 })
-            .collect::<Vec<_>>()
-        {
-            table.roles[*column] = Some(role);
+        for &column in &listed {
+            if listed.len() == 1 || (has_text && !table.has_numbers(column)) {
+                table.roles[column] = Some(role);
+            }
         }
     }
     if request.choices.is_question() && !request.reading.is_strict {
@@ -168,9 +165,9 @@ fn by_names(table: &mut Table, request: &Request, paper: &Paper) {
             }
             OptionRole::AgainstAll => !table.has(Role::Option) || table.has_numbers(column),
             _ => {
-                paper.line(&table.headers[column]).is_some()
-                    || (paper.is_given()
-                        && (paper.is_others(&table.headers[column]) || paper.is_invalid(&table.headers[column])))
+                let header = &table.headers[column];
+                paper.line(header).is_some()
+                    || (paper.is_given() && (paper.is_others(header) || paper.is_invalid(header)))
             }
         };
         if is_option {

@@ -6,29 +6,25 @@ use saylau_i18n::message::msg;
 use super::cells::figure;
 use super::roles::has_marks;
 use super::table::Table;
-use super::words::{self, Match};
-use super::{Answer, Argument, Request, Role, Shape};
+
+use super::{Answer, Argument, Request, Role, Shape, words};
 use crate::checks::{Asker, Check, columns};
 
 /// Returns the columns without a role that have figures and no header of another meaning, so may hold votes.
 pub(crate) fn unknown_figures(table: &Table) -> Vec<usize> {
     let is_unknown = |column: &usize| {
         let header = &table.headers[*column];
-        let is_term = words::match_header(header).is_some_and(|(role, how)| how < Match::Part && role.is_figure());
+        let is_term = words::exact_role(header).is_some_and(Role::is_figure);
         table.has_numbers(*column)
             && !is_term
             && !words::is(header, "total")
             && !columns::is_descriptive(table, *column)
     };
-    table.open_columns().into_iter().filter(is_unknown).collect()
+    table.open_where(is_unknown)
 }
 
 fn headed(table: &Table, meaning: &str) -> Vec<usize> {
-    table.open_columns().into_iter().filter(|column| words::is(&table.headers[*column], meaning)).collect()
-}
-
-fn names_ballots(table: &Table) -> bool {
-    table.has(Role::Ballot) || table.has(Role::Voter)
+    table.open_where(|column| table.header_is(*column, meaning))
 }
 
 /// Returns `true` if no two rows agree in their place, contest, round and choice.
@@ -46,14 +42,13 @@ pub(crate) fn are_rows_distinct(table: &Table) -> bool {
 pub(crate) fn infer_labels(table: &mut Table) {
     let figures = unknown_figures(table);
     if figures.is_empty() && !table.has(Role::Votes)
-        || table.has(Role::Choice)
-        || table.has(Role::Party)
+        || table.has_labels()
         || table.has(Role::Option)
-        || names_ballots(table)
+        || table.identifies_ballots()
     {
         return;
     }
-    let is_line = |cell: &str| matches!(words::match_header(cell), Some((Role::Account(_), how)) if how < Match::Part);
+    let is_line = |cell: &str| matches!(words::exact_role(cell), Some(Role::Account(_)));
     let has_places = figures.len() > 1
         && figures.iter().all(|column| words::header_role(&table.headers[*column]) == Some(Role::Station));
     let has_labels = |column: &usize| {
@@ -70,11 +65,7 @@ pub(crate) fn infer_labels(table: &mut Table) {
 pub(crate) fn station_columns(table: &Table) -> Vec<usize> {
     let stated: Vec<usize> =
         table.columns(Role::Station).into_iter().filter(|column| *column < table.width()).collect();
-    if table.has(Role::Votes)
-        || table.has(Role::Option)
-        || !(table.has(Role::Choice) || table.has(Role::Party))
-        || names_ballots(table)
-    {
+    if table.has(Role::Votes) || table.has(Role::Option) || !table.has_labels() || table.identifies_ballots() {
         return Vec::new();
     }
     if stated.len() > 1 && stated.iter().all(|column| table.has_numbers(*column)) {
@@ -86,7 +77,7 @@ pub(crate) fn station_columns(table: &Table) -> Vec<usize> {
         words::header_role(header).is_some_and(Role::is_place)
             || figure(header).is_some_and(|number| !(1900..2100).contains(&number))
     };
-    let has_places = !table.columns_where(Role::is_place).is_empty();
+    let has_places = table.has_where(Role::is_place);
     if unknown.len() > 1 && !has_places && unknown.iter().all(is_station) && are_rows_distinct(table) {
         unknown
     } else {
@@ -108,15 +99,13 @@ pub(crate) fn decide(table: &mut Table, request: &Request, asker: &mut Asker) {
         table.explained.extend(table.columns(Role::Choice));
         table.columns(Role::Choice).into_iter().for_each(|column| table.roles[column] = None);
     }
-    let has_choice = table.has(Role::Choice) || table.has(Role::Party);
+    let has_choice = table.has_labels();
     let are_marks = || {
-        let (options, has_places) = (
-            table.columns(Role::Option),
-            !table.columns_where(|role| role.is_place() || role == Role::Contest).is_empty(),
-        );
+        let (options, has_places) =
+            (table.columns(Role::Option), table.has_where(|role| role.is_place() || role == Role::Contest));
         let has_signs = options.iter().any(|column| !table.filled(*column).is_empty() && !table.has_numbers(*column));
         let is_one_row_each = table.counted.len() < 2 || (has_places && are_rows_distinct(table));
-        names_ballots(table)
+        table.identifies_ballots()
             || (options.iter().all(|column| has_marks(table, *column)) && (has_signs || !is_one_row_each))
     };
     let has_ranks = table.columns(Role::Rank).len() > usize::from(has_choice);
@@ -126,26 +115,24 @@ pub(crate) fn decide(table: &mut Table, request: &Request, asker: &mut Asker) {
         () if table.has(Role::Option) => Some(if are_marks() { Shape::Ballots } else { Shape::Wide }),
         () if has_choice && table.has(Role::Votes) => Some(Shape::Long),
         () if has_choice
-            && (names_ballots(table) || unknown_figures(table).is_empty() || !are_rows_distinct(table)) =>
+            && (table.identifies_ballots() || unknown_figures(table).is_empty() || !are_rows_distinct(table)) =>
         {
             Some(Shape::Ballots)
         }
         () if !has_choice
             && !request.reading.is_strict
-            && !names_ballots(table)
+            && !table.identifies_ballots()
             && !unknown_figures(table).is_empty() =>
         {
             Some(Shape::Wide)
         }
         () => None,
     };
-    if table.shape == Some(Shape::Ballots) {
+    if table.contains_ballots() {
         // Once ballots are grouped, nothing shows that a column numbers their rows.
-        let numbering = table
-            .open_columns()
-            .into_iter()
-            .filter(|column| table.headers[*column].is_empty() && columns::is_descriptive(table, *column));
-        table.explained.extend(numbering.collect::<Vec<_>>());
+        let numbering =
+            table.open_where(|column| table.headers[*column].is_empty() && columns::is_descriptive(table, *column));
+        table.explained.extend(numbering);
         check_first_row(table, asker);
         columns::check_ballots(table, asker);
     }
@@ -160,37 +147,29 @@ pub(crate) fn decide(table: &mut Table, request: &Request, asker: &mut Asker) {
 /// Finds the choice, or the columns of marks, where no header of the dictionary names them.
 fn infer_choice(table: &mut Table) {
     if let Some(column) =
-        table.column(Role::Choice).filter(|column| table.has(Role::Votes) && words::is(&table.headers[*column], "name"))
+        table.column(Role::Choice).filter(|column| table.has(Role::Votes) && table.header_is(*column, "name"))
     {
         // A surname is accompanied by given names.
-        headed(table, "name")
-            .into_iter()
-            .filter(|other| other.abs_diff(column) < 3)
-            .for_each(|other| table.infer(other, Role::Choice));
+        let near = table.open_where(|other| table.header_is(*other, "name") && other.abs_diff(column) < 3);
+        table.infer_all(near, Role::Choice);
     }
     let has_candidates =
         table.columns(Role::Option).iter().any(|column| !words::has(&table.headers[*column], "against-all"));
     let has_votes = has_candidates || [Role::Choice, Role::Preference, Role::Score].iter().any(|role| table.has(*role));
-    if has_votes || (table.columns(Role::Rank).len() > usize::from(names_ballots(table)) && !table.has(Role::Votes)) {
+    if has_votes
+        || (table.columns(Role::Rank).len() > usize::from(table.identifies_ballots()) && !table.has(Role::Votes))
+    {
         return;
     }
     let is_text = |column: &usize| !table.has_numbers(*column) && !table.filled(*column).is_empty();
-    let text: Vec<usize> = table
-        .open_columns()
-        .into_iter()
-        .filter(|column| is_text(column) && !columns::is_descriptive(table, *column))
-        .collect();
-    let is_title =
-        |column: &usize| table.headers[*column].ends_with('?') || words::is(&table.headers[*column], "office");
+    let text = table.open_where(|column| is_text(column) && !columns::is_descriptive(table, *column));
+    let is_title = |column: &usize| table.headers[*column].ends_with('?') || table.header_is(*column, "office");
     let titled: Vec<usize> = text.iter().copied().filter(is_title).collect();
     let named: Vec<usize> = headed(table, "name").into_iter().filter(is_text).collect();
     let is_unexplained =
-        |column: &usize| !columns::is_descriptive(table, *column) && !words::is(&table.headers[*column], "row-number");
-    let marked: Vec<usize> = table
-        .open_columns()
-        .into_iter()
-        .filter(|column| has_marks(table, *column) && is_unexplained(column) && !table.headers[*column].is_empty())
-        .collect();
+        |column: &usize| !columns::is_descriptive(table, *column) && !table.header_is(*column, "row-number");
+    let marked = table
+        .open_where(|column| has_marks(table, *column) && is_unexplained(column) && !table.headers[*column].is_empty());
     let figures = unknown_figures(table);
     let has_one_figure = table.has(Role::Votes) && figures.is_empty()
         || !table.has(Role::Votes) && figures.len() + headed(table, "total").len() == 1;
@@ -200,11 +179,7 @@ fn infer_choice(table: &mut Table) {
         () if !titled.is_empty() && figures.is_empty() && !table.has(Role::Votes) => (Role::Choice, titled),
         () if table.has(Role::Party) && named.is_empty() => return,
         () if has_one_figure && !named.is_empty() => (Role::Choice, named),
-        () if table.has(Role::Votes)
-            && has_one_figure
-            && text.len() == 1
-            && !table.columns_where(Role::is_place).is_empty() =>
-        {
+        () if table.has(Role::Votes) && has_one_figure && text.len() == 1 && table.has_where(Role::is_place) => {
             (Role::Choice, text)
         }
         () if marked.len() > 1
@@ -216,9 +191,7 @@ fn infer_choice(table: &mut Table) {
         }
         () => return,
     };
-    for column in found {
-        table.infer(column, role);
-    }
+    table.infer_all(found, role);
 }
 
 /// Asks whether the first cell of a single column is its header, if no other row has it.
@@ -239,21 +212,21 @@ fn check_first_row(table: &Table, asker: &mut Asker) {
 
 /// Finds the votes next to a choice column, if no known header names them.
 fn infer_votes(table: &mut Table) {
-    let has_choice = table.has(Role::Choice) || table.has(Role::Party);
-    if !has_choice || table.has(Role::Votes) || table.has(Role::Option) || names_ballots(table) || table.form.is_some()
+    if !table.has_labels()
+        || table.has(Role::Votes)
+        || table.has(Role::Option)
+        || table.identifies_ballots()
+        || table.form.is_some()
     {
         return;
     }
     let figures = unknown_figures(table);
     let totals: Vec<usize> = headed(table, "total").into_iter().filter(|column| table.has_numbers(*column)).collect();
-    let are_ways = figures.iter().all(|column| words::is(&table.headers[*column], "way"));
-    let found = match () {
-        () if totals.len() == 1 => totals,
-        () if (figures.len() == 1 || are_ways) && are_rows_distinct(table) => figures,
-        () => Vec::new(),
-    };
-    for column in found {
-        table.infer(column, Role::Votes);
+    let are_ways = figures.iter().all(|column| table.header_is(*column, "way"));
+    if totals.len() == 1 {
+        table.infer_all(totals, Role::Votes);
+    } else if (figures.len() == 1 || are_ways) && are_rows_distinct(table) {
+        table.infer_all(figures, Role::Votes);
     }
 }
 
@@ -272,13 +245,13 @@ fn infer_identity(table: &mut Table) {
 /// Removes ballot-only roles from the columns of a table of totals.
 fn release_ballot_roles(table: &mut Table, asker: &mut Asker) {
     for column in table.columns_where(|role| matches!(role, Role::Voter | Role::Weight)) {
-        let mut answers = vec![Answer::new([table.column_option(Role::None, &[column])], msg!("choice-totals"))];
-        if let (Some(votes), false) = (table.column(Role::Votes), table.has(Role::Weight)) {
-            answers
-                .insert(0, Answer::new([table.column_option(Role::Weight, &[votes])], msg!("choice-weighted-ballots")));
-        }
+        let weighted = table
+            .column(Role::Votes)
+            .filter(|_| !table.has(Role::Weight))
+            .map(|votes| table.answer(Role::Weight, &[votes], msg!("choice-weighted-ballots")));
+        let answers = weighted.into_iter().chain([table.answer(Role::None, &[column], msg!("choice-totals"))]);
         let text = msg!("ask-totals-or-ballots", column = table.label(column));
-        asker.ask(Check::Reading, table.head.name.clone(), text, answers);
+        table.ask(asker, text, answers);
     }
     for column in table.columns_where(|role| matches!(role, Role::Ballot | Role::Rank)) {
         table.roles[column] = None;

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use saylau_manifest::SourceFlags;
 use saylau_manifest::manifest::{
     Answers, Cells, Choice, ColumnName, DelimiterFormat, DescribedFormat, EmptyVotes, FileCell, Keep, Lines, MarkCells,
     Marked, NoChoice, NumbersFormat, OneOrMany, Position, Purpose, RulesFormat, SkipFormat, SourceFormat, Spanned,
@@ -12,12 +13,12 @@ use saylau_tally::count::Account;
 
 use super::cells::{days, is_nothing, mark};
 use super::contests::{Contest, Part};
+use super::head::{Row, parse_rows};
 use super::manifest::id;
 use super::paper::Meaning;
-use super::table::Table;
-use super::{Request, Role, Shape, ballots, totals, words};
+use super::table::{RowKind, Table};
+use super::{Request, Role, Shape, ballots, group_by, totals, words};
 use crate::checks::gaps;
-use saylau_tally::Kind;
 
 /// Returns the sources of all contests. Parts that differ only in their file share one.
 pub(crate) fn all(contests: &[Contest], request: &Request) -> Vec<SourceFormat> {
@@ -33,14 +34,9 @@ pub(crate) fn all(contests: &[Contest], request: &Request) -> Vec<SourceFormat> 
         let source = |part, files| {
             Source { contest, listed, has_ballots, part, request, files, decimals: decimals.unwrap_or(0) }.format()
         };
-        let (mut groups, mut known) = (Vec::<(&Part, Vec<String>)>::new(), BTreeMap::new());
-        for part in &contest.parts {
-            let settings = source(part, vec![String::new()]).to_inline_toml();
-            let index = *known.entry(settings).or_insert(groups.len());
-            groups.extend((index == groups.len()).then(|| (part, Vec::new())));
-            groups[index].1.push(part.table.stored_name.clone());
+        for parts in group_by(&contest.parts, |&part| source(part, vec![String::new()]).to_inline_toml()) {
+            sources.push(source(parts[0], parts.iter().map(|part| part.table.stored_name.clone()).collect()));
         }
-        sources.extend(groups.into_iter().map(|(part, files)| source(part, files)));
     }
     sources
 }
@@ -114,9 +110,9 @@ macro_rules! ballot_source {
     }};
 }
 
-type Cellsets = BTreeMap<usize, Vec<String>>;
+type CellsByColumn = BTreeMap<usize, Vec<String>>;
 
-pub(super) fn skip_rules(cells: &Cellsets, name: &dyn Fn(usize) -> ColumnName) -> Vec<Spanned<SkipFormat>> {
+pub(super) fn skip_rules(cells: &CellsByColumn, name: &dyn Fn(usize) -> ColumnName) -> Vec<Spanned<SkipFormat>> {
     let rule = |column, equals, empty| {
         unspanned(SkipFormat { column: unspanned(name(column)), equals, starts_with: None, empty })
     };
@@ -130,7 +126,7 @@ pub(super) fn skip_rules(cells: &Cellsets, name: &dyn Fn(usize) -> ColumnName) -
     rules
 }
 
-pub(super) fn rules(cells: &Cellsets, name: &dyn Fn(usize) -> ColumnName) -> RulesFormat {
+pub(super) fn rules(cells: &CellsByColumn, name: &dyn Fn(usize) -> ColumnName) -> RulesFormat {
     let key = |column: usize| match name(column) {
         ColumnName::Header(header) => header,
         _ => (column + 1).to_string(),
@@ -168,19 +164,20 @@ impl Source<'_> {
     /// Returns `true` if the rows with one ballot number or voter are one ballot.
     fn has_row_for_each_mark(&self) -> bool {
         let question = &self.part.vote.question;
-        let has_several = self.request.choices.votes_each.is_some_and(|each| each > 1) && question.separator.is_none();
-        let is_named = self.part.table.has(Role::Ballot) || self.part.table.has(Role::Voter);
-        is_named
+        let has_several = self.request.choices.has_several_votes() && question.separator.is_none();
+        self.part.table.identifies_ballots()
             && (question.rank.is_some()
                 || (has_several && question.holds == ValueKind::Names && question.columns.len() == 1))
     }
 
     /// Returns the cells of the rows that are not counted at all, and those that select the rows of this part.
-    fn selection(&self) -> (Cellsets, Cellsets) {
+    fn selection(&self) -> (CellsByColumn, CellsByColumn) {
         let (table, part) = (self.part.table, self.part);
         let (mut skipped, mut selected) = (table.dropped.clone(), part.selection.clone());
         selected.retain(|_, _| part.rows.len() < table.counted.len());
-        if let ([column], true) = (&table.columns(Role::Contest)[..], self.request.reading.contest.is_some()) {
+        if let [column] = &table.columns(Role::Contest)[..]
+            && self.request.reading.contest.is_some()
+        {
             let own = selected.remove(column).unwrap_or_default();
             let others = table
                 .values(*column)
@@ -195,21 +192,24 @@ impl Source<'_> {
     fn region(&self) -> Option<usize> {
         let table = self.part.table;
         table.column(Role::Region).filter(|column| {
-            !table.has_empty(*column) || self.part.rows.iter().all(|row| !table.rows.cell(row, *column).is_empty())
+            !table.has_empty(*column) || self.part.rows.iter().all(|row| !table.cell(row, *column).is_empty())
         })
     }
 
-    /// Returns the labels that are not votes of this kind.
-    fn labels_of(&self, meaning: &Meaning) -> Vec<String> {
-        let own = self.part.labels.iter().filter(|(_, (own, _))| own == meaning);
-        own.map(|(label, _)| self.part.vote.labels[*label].clone()).collect()
+    /// Returns the labels that stand for an account.
+    fn account_labels(&self, account: Account) -> Vec<String> {
+        self.part.labels_for(Meaning::Account(account)).cloned().collect()
+    }
+
+    /// Returns the identifier of the option that a label stands for, if it is on a ballot paper.
+    fn option_id(&self, label: usize) -> Option<String> {
+        self.part.name(label).filter(|name| self.listed.contains(name)).map(id)
     }
 
     /// Returns the labels that are not written as the identifier of their option.
     fn spellings(&self) -> Spellings {
         let spelling = |label: &usize| {
-            let (written, name) =
-                (&self.part.vote.labels[*label], id(self.part.name(*label).filter(|name| self.listed.contains(name))?));
+            let (written, name) = (&self.part.vote.labels[*label], self.option_id(*label)?);
             (*written != name).then(|| (unspanned(written.clone()), unspanned(name)))
         };
         self.part.labels.keys().filter_map(spelling).collect()
@@ -220,17 +220,14 @@ impl Source<'_> {
         let name = |column| column_name(table, column);
         let mut format = ballot_source!(self, Choice, name);
         let column = question.columns[0].0;
-        let [mut blank, mut invalid, mut overvoted] = [Account::Blank, Account::Invalid, Account::Overvoted]
-            .map(|account| self.labels_of(&Meaning::Account(account)));
-        let is_empty_invalid = self.request.reading.invalid.iter().any(String::is_empty);
-        if is_empty_invalid { &mut invalid } else { &mut blank }.insert(0, String::new());
+        let [mut blank, mut invalid, mut overvoted] =
+            [Account::Blank, Account::Invalid, Account::Overvoted].map(|account| self.account_labels(account));
+        if self.request.reading.is_empty_invalid() { &mut invalid } else { &mut blank }.insert(0, String::new());
         let cells = table.values(column).into_iter().map(|value| value.text.into_owned());
         let several = cells.filter(|cell| !cell.is_empty() && question.names(cell) != [(0, cell.as_str())]);
         overvoted.extend(several);
         // Rows that are added to the file later may have the documented word.
-        if [&blank, &invalid, &overvoted].iter().all(|cells| !cells.iter().any(|cell| cell == "invalid"))
-            && !self.part.vote.labels.iter().any(|label| label == "invalid")
-        {
+        if [&blank, &invalid, &overvoted, &self.part.vote.labels].into_iter().flatten().all(|cell| cell != "invalid") {
             invalid.push("invalid".to_owned());
         }
         let marks = NoChoice {
@@ -246,20 +243,10 @@ impl Source<'_> {
 
     /// Returns the cells of the columns of marks that mark, or that do not.
     fn mark_cells(&self, is_marked: bool) -> Vec<String> {
-        let cells = self
-            .part
-            .vote
-            .columns()
-            .into_iter()
-            .flat_map(|column| self.part.table.values(column))
-            .map(|value| value.text.into_owned());
+        let values = self.part.vote.columns().into_iter().flat_map(|column| self.part.table.values(column));
         let usual = if is_marked { "1" } else { "" };
-        cells
-            .chain([usual.to_owned()])
-            .filter(|cell| mark(cell) == Some(is_marked))
-            .collect::<BTreeSet<_>>()
-            .into_iter()
-            .collect()
+        let cells: BTreeSet<String> = values.map(|value| value.text.into_owned()).chain([usual.to_owned()]).collect();
+        cells.into_iter().filter(|cell| mark(cell) == Some(is_marked)).collect()
     }
 
     fn marks(&self) -> Marked {
@@ -274,27 +261,22 @@ impl Source<'_> {
 
     /// Returns the identifier and the column of each option that heads one.
     fn option_columns(&self) -> impl Iterator<Item = (String, usize)> {
-        let option = move |label: &usize| {
-            Some((
-                id(self.part.name(*label).filter(|name| self.listed.contains(name))?),
-                self.part.vote.column_of(*label),
-            ))
-        };
+        let option = move |label: &usize| Some((self.option_id(*label)?, self.part.vote.column_of(*label)));
         self.part.labels.keys().filter_map(option)
     }
 
     fn form(&self) -> Answers {
-        let (table, Request { choices, reading, .. }) = (self.part.table, self.request);
+        let (table, reading) = (self.part.table, self.request.reading);
         let name = |column: usize| {
             if column < table.width() { ColumnName::Position(column + 1) } else { column_name(table, column) }
         };
         let mut format = ballot_source!(self, Answers, name);
         let mut question = self.part.vote.question.clone();
         question.title.clone_from(&self.contest.id);
-        question.blank.extend(self.labels_of(&Meaning::Account(Account::Blank)));
-        question.invalid.extend(self.labels_of(&Meaning::Account(Account::Invalid)));
-        question.overvoted.extend(self.labels_of(&Meaning::Account(Account::Overvoted)));
-        question.absent.extend(self.labels_of(&Meaning::Absent));
+        question.blank.extend(self.account_labels(Account::Blank));
+        question.invalid.extend(self.account_labels(Account::Invalid));
+        question.overvoted.extend(self.account_labels(Account::Overvoted));
+        question.absent.extend(self.part.labels_for(Meaning::Absent).cloned());
         if question.holds == ValueKind::Marks {
             let cells = [(true, "1"), (false, "0")].into_iter().flat_map(|(is_marked, number)| {
                 self.mark_cells(is_marked).into_iter().map(move |cell| (cell, number.to_owned()))
@@ -303,17 +285,14 @@ impl Source<'_> {
         }
         format.contests = [(unspanned(question.title.clone()), unspanned(self.contest.id.clone()))].into();
         (format.contest, format.revision, format.choices) =
-            (None, Some(unspanned(saylau_manifest::SourceFlags::LATEST)), self.spellings());
+            (None, Some(unspanned(SourceFlags::LATEST)), self.spellings());
         format.question = vec![unspanned(question)];
         format.not_ballots.clone_from(&table.not_ballots);
         format.weight =
             ballots::weight(table).map(|weight| saylau_sources::form::Weight { decimals: self.decimals, ..weight });
 
         // With one question, a row without an answer is a blank ballot anyway.
-        let counts_blanks = choices.kind != Kind::Custom
-            || self.request.quorum.is_some()
-            || choices.base == Some(saylau_tally::Base::Ballots)
-            || reading.invalid.iter().any(String::is_empty);
+        let counts_blanks = self.request.needs_ballots() || reading.is_empty_invalid();
         format.without_contest = Some(if counts_blanks || table.votes.len() == 1 {
             WithoutContest::Blank
         } else {
@@ -355,11 +334,11 @@ impl Source<'_> {
             (format.purpose, format.revision) = (Purpose::Check, Some(unspanned(3)));
         }
         if head.header.last().is_some_and(|header| header.cells.len() < table.width()) {
-            format.revision = Some(unspanned(saylau_manifest::SourceFlags::LATEST));
+            format.revision = Some(unspanned(SourceFlags::LATEST));
         }
         let (first, last) = head.header_lines().unwrap_or((0, 0));
         format.header = ((first, last) != (1, 1)).then_some(Lines { first, last });
-        let starts_later = table.kinds.first() != Some(&super::table::RowKind::Counted)
+        let starts_later = table.kinds.first() != Some(&RowKind::Counted)
             && table.rows.lines.get(0) < Some(head.data.0)
             || (last == 0 && !head.titles.is_empty());
         format.lines = (starts_later || table.last_line.is_some())
@@ -399,11 +378,9 @@ impl Source<'_> {
                 }
             }
         } else {
-            (columns.choice, columns.votes) = (
-                many(part.vote.columns().into_iter().map(name)),
-                many(table.columns(Role::Votes).into_iter().map(name)),
-            );
-            used.extend(part.vote.columns().into_iter().chain(table.columns(Role::Votes)));
+            let (choice, votes) = (part.vote.columns(), table.columns(Role::Votes));
+            used.extend(choice.iter().chain(&votes));
+            (columns.choice, columns.votes) = (many(choice.into_iter().map(name)), many(votes.into_iter().map(name)));
         }
         let versions = contest.versions.as_ref().zip(table.column(Role::Version));
         format.versions = versions.map(|(order, column)| unspanned(VersionsFormat::latest(name(column), order)));
@@ -419,7 +396,7 @@ impl Source<'_> {
             figures.into_iter().map(|(id, columns)| (unspanned(id), columns.into_iter().map(name).collect())).collect();
         if table.shape == Some(Shape::Long) {
             format.choices = self.spellings();
-            let has_invalid = !self.labels_of(&Meaning::Account(Account::Invalid)).is_empty();
+            let has_invalid = !self.account_labels(Account::Invalid).is_empty();
             for (label, (meaning, _)) in &part.labels {
                 let Meaning::Account(account) = meaning else { continue };
                 // In a protocol, the invalid ballots include the blank ones. Here each has its own row.
@@ -448,7 +425,7 @@ pub(crate) fn parts(table: &Table) -> Vec<usize> {
         let is_candidate = table.explained.contains(column) && words::header_role(header) == Some(Role::Choice);
         !table.has_numbers(*column) && table.filled(*column).len() > 1 && (is_candidate || words::has(header, "method"))
     };
-    table.open_columns().into_iter().filter(is_part).collect()
+    table.open_where(is_part)
 }
 
 /// Adds the columns of blank and overvoted ballots to those of the invalid ones, unless a total shows that they are
@@ -468,7 +445,7 @@ fn add_blank_to_invalid(table: &Table, figures: &mut BTreeMap<String, Vec<usize>
 /// Returns whether the oldest row of the sample comes first, or `None` if its rows are in no order of time.
 pub(crate) fn is_oldest_first(table: &Table) -> Option<bool> {
     let Some(column) = table.column(Role::Time) else { return Some(true) };
-    let moment = |row: &super::head::Row| {
+    let moment = |row: &Row| {
         let cell = row.cells.get(column)?;
         let mut time: Vec<u32> = cell
             .split_once([' ', 'T'])
@@ -482,7 +459,7 @@ pub(crate) fn is_oldest_first(table: &Table) -> Option<bool> {
         }
         (!cell.is_empty()).then(|| (days(cell).last().copied(), time))
     };
-    let rows = super::head::parse_rows(&table.head.text[table.head.data.1..], table.head.opening.delimiter);
+    let rows = parse_rows(&table.head.text[table.head.data.1..], table.head.opening.delimiter);
     let moments: Vec<_> = rows.filter_map(|row| moment(&row)).collect();
     if moments.is_sorted() { Some(true) } else { moments.iter().rev().is_sorted().then_some(false) }
 }

@@ -21,7 +21,8 @@ use super::cells::{is_nothing, is_numeric};
 use super::head::{Head, Row, clean};
 use super::rows::{Column, Rows};
 use super::votes::Vote;
-use super::{Argument, Role, RowFilter, Shape};
+use super::{Answer, Argument, Role, RowFilter, Shape, files, words};
+use crate::checks::{Asker, Check};
 use crate::grouped::Digests;
 use crate::row_set::RowSet;
 
@@ -43,6 +44,12 @@ pub(crate) struct Value<'t> {
     pub text: Cow<'t, str>,
     /// How many rows of the file have it.
     pub rows: u64,
+}
+
+impl Value<'_> {
+    pub(super) fn owned(text: &str, rows: u64) -> Self {
+        Self { text: Cow::Owned(text.to_owned()), rows }
+    }
 }
 
 /// A file or sheet with its rows. Two further columns follow those of the file: its name or sheet, and its folder.
@@ -100,7 +107,7 @@ impl Table {
     pub(crate) fn new(head: Head) -> Result<Self, Error> {
         let headers: Vec<String> = head.headers().into_iter().chain(["file", "folder"].map(str::to_owned)).collect();
         let mut table = Self {
-            stored_name: super::files::file_name(&head.path),
+            stored_name: files::file_name(&head.path),
             is_runoff: false,
             is_turned: false,
             is_one_of_sheets: false,
@@ -177,7 +184,7 @@ impl Table {
         let sheet =
             self.head.opening.sheet.as_ref().filter(|_| self.is_one_of_sheets).map(|sheet| sheet.trim().to_owned());
         let name = sheet.or_else(|| FileCell::NAME.of(&self.stored_name).ok()).unwrap_or_default();
-        let folder = self.head.path.parent().map_or_default(super::files::file_name);
+        let folder = self.head.path.parent().map_or_default(files::file_name);
         self.rows.columns.truncate(self.width());
         self.rows.columns.extend([name, folder].map(|value| Column::constant(value, self.rows.counts.len())));
         self.frequencies = vec![OnceLock::new(); self.headers.len()];
@@ -185,7 +192,8 @@ impl Table {
     }
 
     pub(crate) fn update_counted(&mut self) {
-        (self.counted, self.frequencies) = (RowSet::default(), vec![OnceLock::new(); self.headers.len()]);
+        self.counted = RowSet::default();
+        self.frequencies = vec![OnceLock::new(); self.headers.len()];
         let mut start = 0;
         for run in self.kinds.chunk_by(|left, right| left == right) {
             if run[0] == RowKind::Counted {
@@ -217,10 +225,7 @@ impl Table {
 
     /// Returns `true` if `--only` or `--skip` leaves out a row that has `cell` in `column`.
     pub(crate) fn leaves_out(&self, column: usize, cell: &str) -> bool {
-        let filters =
-            |is_only| self.filters.iter().filter(move |(at, filter)| *at == column && filter.is_only == is_only);
-        let matches = |is_only| filters(is_only).any(|(_, filter)| filter.matches(cell));
-        matches(false) || (filters(true).next().is_some() && !matches(true))
+        RowFilter::leave_out(self.filters.iter().filter(|(at, _)| *at == column).map(|(_, filter)| filter), &[cell])
     }
 
     /// Leaves out the rows that `--only` and `--skip` name, and marks repeated headers for the engine.
@@ -237,12 +242,14 @@ impl Table {
         let header = self.head.header.last().map_or_default(|header| header.cells.clone());
         let is_marker = |column: &usize| {
             let has_it = |row: usize| {
-                header.get(*column).is_some_and(|cell| !cell.is_empty() && cell == self.rows.cell(row, *column))
+                header.get(*column).is_some_and(|cell| !cell.is_empty() && cell == self.cell(row, *column))
             };
             let mut rows = (0..self.rows.len()).filter(|row| has_it(*row)).peekable();
             rows.peek().is_some() && rows.all(|row| self.kinds[row] == RowKind::Note)
         };
-        if let Some(column) = self.kinds.contains(&RowKind::Note).then(|| (0..self.width()).find(is_marker)).flatten() {
+        if self.kinds.contains(&RowKind::Note)
+            && let Some(column) = (0..self.width()).find(is_marker)
+        {
             self.dropped.entry(column).or_default().push(header[column].clone());
         }
     }
@@ -254,7 +261,7 @@ impl Table {
 
     /// Returns the columns with this role.
     pub(crate) fn columns(&self, role: Role) -> Vec<usize> {
-        (0..self.roles.len()).filter(|column| self.roles[*column] == Some(role)).collect()
+        self.columns_where(|own| own == role)
     }
 
     /// Returns the first column with this role.
@@ -266,6 +273,31 @@ impl Table {
         self.column(role).is_some()
     }
 
+    /// Returns `true` if some column has a role that is `wanted`.
+    pub(crate) fn has_where(&self, wanted: impl Fn(Role) -> bool) -> bool {
+        self.roles.iter().flatten().copied().any(wanted)
+    }
+
+    /// Returns `true` if a column names the candidate or party of each row.
+    pub(crate) fn has_labels(&self) -> bool {
+        self.has(Role::Choice) || self.has(Role::Party)
+    }
+
+    /// Returns `true` if a column has the number or the voter of each ballot.
+    pub(crate) fn identifies_ballots(&self) -> bool {
+        self.has(Role::Ballot) || self.has(Role::Voter)
+    }
+
+    /// Returns `true` if each row is a ballot, or one mark of a ballot.
+    pub(crate) fn contains_ballots(&self) -> bool {
+        self.shape == Some(Shape::Ballots)
+    }
+
+    /// Returns `true` if the dictionary lists a column's header under `meaning`.
+    pub(crate) fn header_is(&self, column: usize, meaning: &str) -> bool {
+        words::is(&self.headers[column], meaning)
+    }
+
     /// Returns the columns whose role is `wanted`.
     pub(crate) fn columns_where(&self, wanted: impl Fn(Role) -> bool) -> Vec<usize> {
         (0..self.roles.len()).filter(|column| self.roles[*column].is_some_and(&wanted)).collect()
@@ -274,6 +306,20 @@ impl Table {
     /// Returns the columns of the file that have no role.
     pub(crate) fn open_columns(&self) -> Vec<usize> {
         (0..self.width()).filter(|column| self.roles[*column].is_none()).collect()
+    }
+
+    /// Returns the columns of the file that have no role and satisfy `test`.
+    pub(crate) fn open_where(&self, test: impl Fn(&usize) -> bool) -> Vec<usize> {
+        let mut columns = self.open_columns();
+        columns.retain(test);
+        columns
+    }
+
+    /// Assigns an inferred role to each of `columns`.
+    pub(crate) fn infer_all(&mut self, columns: Vec<usize>, role: Role) {
+        for column in columns {
+            self.infer(column, role);
+        }
     }
 
     /// Assigns an inferred role to a column.
@@ -323,9 +369,19 @@ impl Table {
         self.mostly(column, is_numeric)
     }
 
+    #[inline]
+    pub(crate) fn cell(&self, row: usize, column: usize) -> &str {
+        self.rows.cell(row, column)
+    }
+
+    /// Returns the cells that a row has in the file.
+    pub(crate) fn row_cells(&self, row: usize) -> Vec<String> {
+        (0..self.width()).map(|column| self.cell(row, column).to_owned()).collect()
+    }
+
     /// Returns the figure in a cell.
     pub(crate) fn figure(&self, row: usize, column: usize) -> Option<u64> {
-        self.numbers.whole_number(self.rows.cell(row, column).as_bytes())
+        self.numbers.whole_number(self.cell(row, column).as_bytes())
     }
 
     /// Returns `true` if counted rows that agree in `cause` always agree in `effect`.
@@ -378,6 +434,21 @@ impl Table {
         Argument::new("column", format_args!("{}={}", role.name(), runs.join(",")))
     }
 
+    /// Returns the answer that gives `columns` a role.
+    pub(crate) fn answer(&self, role: Role, columns: &[usize], meaning: Message) -> Answer {
+        Answer::new([self.column_option(role, columns)], meaning)
+    }
+
+    /// Asks how the table as a whole is read.
+    pub(crate) fn ask(&self, asker: &mut Asker, text: Message, answers: impl IntoIterator<Item = Answer>) {
+        asker.ask(Check::Reading, self.name(), text, answers);
+    }
+
+    /// Returns the file and its sheet, as messages name them.
+    pub(crate) fn name(&self) -> String {
+        self.head.name.clone()
+    }
+
     /// Returns the option that leaves out the rows with `value` in `column`.
     pub(crate) fn skip_option(&self, column: usize, value: &str) -> Argument {
         RowFilter::skip(&self.reference(column), value).option()
@@ -387,26 +458,26 @@ impl Table {
     pub(crate) fn skip_table(&self) -> Argument {
         match &self.head.opening.sheet {
             Some(sheet) => RowFilter::skip("sheet", sheet).option(),
-            None => RowFilter::skip("file", &super::files::file_name(&self.head.path)).option(),
+            None => RowFilter::skip("file", &files::file_name(&self.head.path)).option(),
         }
     }
 
     /// Returns the file and line of the header.
     pub(crate) fn header_place(&self) -> String {
         let lines = self.head.header_lines().filter(|_| !self.is_turned);
-        lines.map_or_else(|| self.head.name.clone(), |(_, line)| self.head.at(line))
+        lines.map_or_else(|| self.name(), |(_, line)| self.head.at(line))
     }
 
     /// Returns the file and line of a row.
     pub(crate) fn place(&self, row: usize) -> String {
         match self.rows.lines.get(row) {
-            Some(_) if self.is_turned => self.head.name.clone(),
+            Some(_) if self.is_turned => self.name(),
             Some(line) => self.head.at(line),
             None => {
                 let grouped: Vec<usize> =
                     (0..self.width()).filter(|column| !self.reduced.contains_key(column)).collect();
                 self.find(|record| {
-                    grouped.iter().all(|at| clean(record.get(*at).unwrap_or_default()) == self.rows.cell(row, *at))
+                    grouped.iter().all(|at| clean(record.get(*at).unwrap_or_default()) == self.cell(row, *at))
                 })
             }
         }
@@ -417,25 +488,26 @@ impl Table {
         if self.reduced.contains_key(&column) {
             return self.find(|record| test(&clean(record.get(column).unwrap_or_default())));
         }
-        let row = self.counted.iter().find(|row| test(self.rows.cell(*row, column)));
-        row.map_or_else(|| self.head.name.clone(), |row| self.place(row))
+        let row = self.counted.iter().find(|row| test(self.cell(*row, column)));
+        row.map_or_else(|| self.name(), |row| self.place(row))
     }
 
     fn find(&self, test: impl Fn(&Record) -> bool + Sync) -> String {
         let firsts =
             self.scan(|first: &mut Option<u64>, record, line| *first = first.or_else(|| test(record).then_some(line)));
-        firsts.into_iter().flatten().flatten().min().map_or_else(|| self.head.name.clone(), |line| self.head.at(line))
+        firsts.into_iter().flatten().flatten().min().map_or_else(|| self.name(), |line| self.head.at(line))
     }
 
     /// Passes each row below the header and its line to `visit`, on all threads. Returns a state for each block of rows.
     pub(crate) fn scan<T: Default + Send>(&self, visit: impl Fn(&mut T, &Record, u64) + Sync) -> Result<Vec<T>, Error> {
-        let (Head { name, path, opening, data, .. }, failure) = (&self.head, Mutex::new(None));
+        let Head { name, path, opening, data, .. } = &self.head;
+        let mut failure = None;
         let opened = path.stream(name, opening)?;
         opened.stamp.skip_digest();
         let (mut blocks, mut line) = (Blocks::new(opened.text, opening.delimiter), 1);
         let read = || {
             let mut block = Vec::new();
-            *failure.lock().unwrap_or_else(PoisonError::into_inner) = blocks.read(&mut block, BLOCK_BYTES).err();
+            failure = blocks.read(&mut block, BLOCK_BYTES).err();
             normalise_line_ends(&mut block);
             let first = line;
             line += memchr::memchr_iter(b'\n', &block).count() as u64;
@@ -455,7 +527,7 @@ impl Table {
         };
         let mut states: Vec<(u64, T)> = std::iter::from_fn(read).fuse().par_bridge().map(scan).collect();
         states.compact_sort_by_key(|(first, _)| *first);
-        match failure.into_inner().unwrap_or_else(PoisonError::into_inner) {
+        match failure {
             Some(error) => Err(explain(name, error)),
             None => Ok(states.into_iter().map(|(_, state)| state).collect()),
         }

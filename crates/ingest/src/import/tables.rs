@@ -75,8 +75,7 @@ pub(crate) fn read(
             totals::find_candidates(table, paper.is_given(), asker);
         }
     }
-    let mut with_ballots: Vec<&mut Table> =
-        tables.iter_mut().filter(|table| table.shape == Some(Shape::Ballots)).collect();
+    let mut with_ballots: Vec<&mut Table> = tables.iter_mut().filter(|table| table.contains_ballots()).collect();
     if !with_ballots.is_empty() {
         cache.grouped = Some(ballots::read(&mut with_ballots, &request.options, request.digests)?);
     }
@@ -97,9 +96,9 @@ pub(crate) fn read(
 /// Returns the files that no filter leaves out, each with whether it belongs to the runoff.
 pub(super) fn paths(request: &Request) -> Result<Vec<(InputPath, bool)>, Error> {
     let second = if request.second_round.is_empty() { Vec::new() } else { files::expand(request.second_round)? };
-    let of_runoff: BTreeSet<InputPath> = second.iter().filter_map(|path| path.canonicalize().ok()).collect();
+    let runoff_paths: BTreeSet<InputPath> = second.iter().filter_map(|path| path.canonicalize().ok()).collect();
     let mut first = files::expand(request.files)?;
-    first.retain(|path| of_runoff.is_empty() || !path.canonicalize().is_ok_and(|path| of_runoff.contains(&path)));
+    first.retain(|path| runoff_paths.is_empty() || !path.canonicalize().is_ok_and(|path| runoff_paths.contains(&path)));
     let is_wanted = |(path, _): &(InputPath, bool)| {
         let name = files::file_name(path);
         let stem = name.rsplit_once('.').map_or(name.as_str(), |(stem, _)| stem);
@@ -111,11 +110,7 @@ pub(super) fn paths(request: &Request) -> Result<Vec<(InputPath, bool)>, Error> 
 
 /// Returns `true` if a filter on `column` leaves out the file or sheet with these `names`.
 fn is_left_out(request: &Request, column: &str, names: &[&str]) -> bool {
-    let filters = |is_only| {
-        request.reading.filters.iter().filter(move |filter| filter.column == column && filter.is_only == is_only)
-    };
-    let matches = |filter: &RowFilter| names.iter().any(|name| filter.matches(name));
-    filters(false).any(matches) || (filters(true).next().is_some() && !filters(true).any(matches))
+    RowFilter::leave_out(request.reading.filters.iter().filter(|filter| filter.column == column), names)
 }
 
 /// Returns the options for opening files.
@@ -130,17 +125,17 @@ pub(super) fn wanted(request: &Request) -> Result<OpenSettings, Error> {
 pub(crate) fn open(request: &Request) -> Result<Vec<Table>, ImportError> {
     let reading = request.reading;
     let wanted = wanted(request)?;
-    let open_file = |(path, is_runoff): (&InputPath, bool)| {
-        let sheets = Some(path.sheet_names(&wanted)).filter(|sheets| sheets.len() > 1 && reading.sheet.is_none());
-        let sheets: Vec<Option<String>> =
-            sheets.map_or_else(|| vec![reading.sheet.clone()], |sheets| sheets.into_iter().map(Some).collect());
-        let (mut tables, has_several) = (Vec::new(), sheets.len() > 1);
+    let open_file = |(path, is_runoff): (InputPath, bool)| {
+        let names = path.sheet_names(&wanted);
+        let has_several = names.len() > 1 && reading.sheet.is_none();
+        let sheets = if has_several { names.into_iter().map(Some).collect() } else { vec![reading.sheet.clone()] };
+        let mut tables = Vec::new();
         for sheet in sheets
             .into_iter()
             .filter(|sheet| sheet.as_ref().is_none_or(|sheet| !is_left_out(request, "sheet", &[sheet])))
         {
             match Head::open(
-                path,
+                &path,
                 &OpenSettings { sheet, ..wanted.clone() },
                 reading.delimiter,
                 reading.header.as_ref(),
@@ -155,8 +150,7 @@ pub(crate) fn open(request: &Request) -> Result<Vec<Table>, ImportError> {
         }
         Ok(tables)
     };
-    let tables: Vec<Result<Vec<Table>, Error>> =
-        paths(request)?.par_iter().map(|(path, is_runoff)| open_file((path, *is_runoff))).collect();
+    let tables: Vec<Result<Vec<Table>, Error>> = paths(request)?.into_par_iter().map(open_file).collect();
     let tables: Vec<Table> = tables.into_iter().collect::<Result<Vec<_>, _>>()?.into_iter().flatten().collect();
     if tables.is_empty() { Err(msg!("filters-leave-nothing").into()) } else { Ok(tables) }
 }
@@ -182,20 +176,18 @@ fn name_files(tables: &mut [Table]) {
         let (path, folder) =
             (&table.head.path, table.rows.columns[table.width() + 1].values[1].trim_start_matches('.'));
         let top = if table.is_runoff { Some("second-round") } else { are_many.then_some("files") };
-        let name =
-            match index.checked_sub(1).map(|previous| &tables[previous]).filter(|previous| previous.head.path == *path)
-            {
-                Some(previous) => previous.stored_name.clone(),
-                None if table.roles[table.width() + 1].is_some() && !folder.is_empty() => files::free(
-                    &mut taken,
-                    Some(&top.map_or_else(|| folder.to_owned(), |top| format!("{top}/{folder}"))),
-                    path,
-                ),
-                None if has_clash[usize::from(table.is_runoff)] && !folder.is_empty() => {
-                    files::free(&mut taken, top, Path::new(&format!("{folder}-{}", files::file_name(path))))
-                }
-                None => files::free(&mut taken, top, path),
-            };
+        let name = match tables[..index].last().filter(|previous| previous.head.path == *path) {
+            Some(previous) => previous.stored_name.clone(),
+            None if table.roles[table.width() + 1].is_some() && !folder.is_empty() => files::free(
+                &mut taken,
+                Some(&top.map_or_else(|| folder.to_owned(), |top| format!("{top}/{folder}"))),
+                path,
+            ),
+            None if has_clash[usize::from(table.is_runoff)] && !folder.is_empty() => {
+                files::free(&mut taken, top, Path::new(&format!("{folder}-{}", files::file_name(path))))
+            }
+            None => files::free(&mut taken, top, path),
+        };
         tables[index].stored_name = name;
         tables[index].name_rows();
     }
@@ -225,7 +217,7 @@ fn check_filters(tables: &[Table], request: &Request) -> Result<(), ImportError>
 /// Fails if `--invalid` or `--same` names nothing in tables of totals, since it is then probably misspelt.
 fn check_names(tables: &[Table], request: &Request) -> Result<(), Message> {
     let reading = request.reading;
-    if tables.iter().any(|table| table.shape == Some(Shape::Ballots)) {
+    if tables.iter().any(Table::contains_ballots) {
         return Ok(());
     } else if reading.keep.is_some() {
         return Err(msg!("keep-needs-voter-column"));

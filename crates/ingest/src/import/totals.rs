@@ -12,8 +12,8 @@ use super::cells::{figure, is_nothing, is_numeric, number_format};
 use super::head::{Head, Row};
 use super::shape::unknown_figures;
 use super::table::{RowKind, Table};
-use super::words::{self, Match};
-use super::{Answer, Role, Shape};
+
+use super::{Answer, Role, Shape, words};
 use crate::checks::{Asker, Check, columns};
 
 /// Transposes the table. `stations` are the columns that each hold a station's votes.
@@ -51,8 +51,8 @@ pub(crate) fn sort_rows(table: &mut Table, asker: &mut Asker) {
     if let Some(choice) = table.column(Role::Choice).filter(|choice| table.has_empty(*choice)) {
         let read = table.columns_where(|role| role != Role::None);
         let is_empty =
-            |row: usize| read.iter().all(|column| *column >= table.width() || table.rows.cell(row, *column).is_empty());
-        if table.counted.iter().filter(|row| table.rows.cell(*row, choice).is_empty()).all(is_empty) {
+            |row: usize| read.iter().all(|column| *column >= table.width() || table.cell(row, *column).is_empty());
+        if table.counted.iter().filter(|row| table.cell(*row, choice).is_empty()).all(is_empty) {
             table.exclude(choice, RowKind::Note, str::is_empty);
         }
     }
@@ -65,18 +65,18 @@ pub(crate) fn sort_rows(table: &mut Table, asker: &mut Asker) {
         // `Total votes cast` is a line of the protocol, and a party may be called `Total Change`.
         let is_choice = matches!(table.roles[column], Some(Role::Choice | Role::Party));
         let is_line =
-            |cell: &str| matches!(words::match_header(cell), Some((Role::Account(_), _))) && !words::is(cell, "total");
-        let is_confirmed = |cell: &str| asker.is_confirmed_name(cell);
+            |cell: &str| matches!(words::header_role(cell), Some(Role::Account(_))) && !words::is(cell, "total");
+
         let is_total = |cell: &str| {
             cell.contains(char::is_alphabetic)
                 && words::says_total(cell)
                 && !(is_choice && is_line(cell))
-                && !is_confirmed(cell)
+                && !asker.is_confirmed_name(cell)
         };
         table.exclude(column, RowKind::Total, is_total);
     }
-    let values: Vec<_> = figures.iter().flat_map(|column| table.rows.columns[*column].values.iter()).collect();
-    table.numbers = number_format(values.into_iter().map(String::as_str).filter(|cell| is_numeric(cell)));
+    let values = figures.iter().flat_map(|column| table.rows.columns[*column].values.iter());
+    table.numbers = number_format(values.map(String::as_str).filter(|cell| is_numeric(cell)));
 }
 
 /// Returns the account and figure of a row outside the table that states a total.
@@ -86,8 +86,8 @@ pub(crate) fn stated_total(row: &Row) -> Option<(Account, u64)> {
         [line] => line.rsplit_once(':')?,
         _ => return None,
     };
-    match words::match_header(label)? {
-        (Role::Account(account), how) if how < Match::Part => Some((account, figure(cell)?)),
+    match words::exact_role(label)? {
+        Role::Account(account) => Some((account, figure(cell)?)),
         _ => None,
     }
 }
@@ -98,20 +98,13 @@ fn mark_notes(table: &mut Table, figures: &[usize]) {
         return;
     }
     let rows = &table.rows;
-    let row_at = |row: usize| Row {
-        line: rows.lines.at(row),
-        start: 0,
-        cells: (0..table.width()).map(|column| rows.cell(row, column).to_owned()).collect(),
-    };
+    let row_at = |row: usize| Row { line: rows.lines.at(row), start: 0, cells: table.row_cells(row) };
     // In a table without places, a line of the protocol is a row like any other.
     let has_lines = table.shape == Some(Shape::Long)
         && table.columns_where(Role::is_place).iter().all(|column| *column >= table.width());
-    let is_stated = |row: usize| {
-        !(has_lines && figures.iter().any(|column| is_numeric(rows.cell(row, *column))))
-            && stated_total(&row_at(row)).is_some()
-    };
-    let has_figures =
-        |row: &usize| figures.iter().any(|column| is_numeric(rows.cell(*row, *column))) && !is_stated(*row);
+    let has_number = |row: usize| figures.iter().any(|column| is_numeric(rows.cell(row, *column)));
+    let is_stated = |row: usize| !(has_lines && has_number(row)) && stated_total(&row_at(row)).is_some();
+    let has_figures = |row: &usize| has_number(*row) && !is_stated(*row);
     let end = (0..rows.len()).rfind(has_figures).map_or(0, |last| last + 1);
     let is_note = |row: &usize| {
         let is_apart =
@@ -135,7 +128,7 @@ fn mark_notes(table: &mut Table, figures: &[usize]) {
 
 /// Skips a first row that only numbers the columns: 1, 2, 3…
 fn mark_numbering(table: &mut Table, asker: &mut Asker) {
-    let is_numbering = |column: usize| table.rows.cell(0, column) == (column + 1).to_string();
+    let is_numbering = |column: usize| table.cell(0, column) == (column + 1).to_string();
     if table.width() < 3
         || table.counted.len() < 2
         || table.counted.nth(0) != 0
@@ -143,23 +136,16 @@ fn mark_numbering(table: &mut Table, asker: &mut Asker) {
     {
         return;
     }
-    let has_text = (0..table.width())
-        .any(|column| !is_numeric(table.rows.cell(1, column)) && !is_nothing(table.rows.cell(1, column)));
-    if has_text || table.rows.cell(1, 0) == "1" || table.rows.cell(1, 0).len() > 1 {
+    let has_text =
+        (0..table.width()).any(|column| !is_numeric(table.cell(1, column)) && !is_nothing(table.cell(1, column)));
+    if has_text || table.cell(1, 0) == "1" || table.cell(1, 0).len() > 1 {
         table.kinds[0] = RowKind::Note;
         table.head.data.0 = table.rows.lines.at(1);
         table.update_counted();
     } else {
         let answers = [Answer::new([table.skip_option(0, "1")], msg!("choice-column-numbers"))];
         let text = msg!("ask-numbering-row");
-        asker.doubt(
-            Check::Reading,
-            table.place(0),
-            text,
-            answers,
-            &table.head.name.clone(),
-            msg!("choice-holds-votes"),
-        );
+        asker.doubt(Check::Reading, table.place(0), text, answers, &table.head.name, msg!("choice-holds-votes"));
     }
 }
 
@@ -180,6 +166,11 @@ pub(crate) fn sums(table: &Table, columns: &[usize]) -> Vec<u128> {
 /// Returns the columns of ballots without a valid vote.
 fn no_votes(table: &Table) -> Vec<usize> {
     table.columns_where(|role| matches!(role, Role::Account(Account::Invalid | Account::Blank | Account::Overvoted)))
+}
+
+/// Returns the columns of valid and of cast ballots.
+fn total_columns(table: &Table) -> Vec<usize> {
+    table.columns_where(|role| matches!(role, Role::Account(Account::Valid | Account::InBoxes)))
 }
 
 /// Returns the longest run of `columns` that adds up to `total` in every row, together with the columns `beside` it.
@@ -205,7 +196,7 @@ fn longest_run(table: &Table, columns: &[usize], beside: &[usize], total: usize)
 /// Finds the candidates of a table with a row for each place: the longest run of columns that adds up to a stated
 /// total in every row, or else all unknown figures.
 pub(crate) fn find_candidates(table: &mut Table, is_paper_given: bool, asker: &mut Asker) {
-    let is_total = |column: &usize| words::is(&table.headers[*column], "total") && table.has_numbers(*column);
+    let is_total = |column: &usize| table.header_is(*column, "total") && table.has_numbers(*column);
     let unnamed: Vec<usize> =
         table.open_columns().into_iter().filter(is_total).chain(table.columns(Role::Votes)).collect();
     let (known, no_votes) = (table.columns(Role::Option), no_votes(table));
@@ -223,22 +214,20 @@ pub(crate) fn find_candidates(table: &mut Table, is_paper_given: bool, asker: &m
         let (first, last) = (unknown.first().copied(), unknown.last().copied());
         let is_among =
             |column: usize| first.is_some_and(|first| first < column) && last.is_some_and(|last| column <= last + 1);
-        unknown.extend(table.open_columns().into_iter().filter(|column| is_among(*column) && is_empty(column)));
+        unknown.extend(table.open_where(|column| is_among(*column) && is_empty(column)));
         unknown.sort_unstable();
-        let totals = table.columns_where(|role| matches!(role, Role::Account(Account::Valid | Account::InBoxes)));
+        let totals = total_columns(table);
         let with_invalid = [&known[..], &no_votes].concat();
         let run_of = |total: &usize| {
             let runs = [&known, &with_invalid].map(|beside| longest_run(table, &unknown, beside, *total));
             runs.into_iter().flatten().filter(|run| run.len() > 1).max_by_key(Vec::len)
         };
         // A longer run that adds up to the ballots has the invalid ones too.
-        let of_valid = table.column(Role::Account(Account::Valid)).as_ref().and_then(run_of);
-        let run = of_valid.or_else(|| totals.iter().chain(&unnamed).filter_map(run_of).max_by_key(Vec::len));
+        let valid_run = table.column(Role::Account(Account::Valid)).as_ref().and_then(run_of);
+        let run = valid_run.or_else(|| totals.iter().chain(&unnamed).filter_map(run_of).max_by_key(Vec::len));
         is_proven = run.is_some();
         table.explained.extend(unknown.iter().filter(|_| is_proven));
-        for column in run.unwrap_or(unknown) {
-            table.infer(column, Role::Option);
-        }
+        table.infer_all(run.unwrap_or(unknown), Role::Option);
     }
     let options = table.columns(Role::Option);
     let (votes, ballots) = (sums(table, &options), sums(table, &[&options[..], &no_votes].concat()));
@@ -254,12 +243,8 @@ pub(crate) fn find_candidates(table: &mut Table, is_paper_given: bool, asker: &m
         }
     }
     let is_total = |column: &usize| [&votes, &ballots].contains(&&figures(table, *column));
-    if table.columns_where(|role| matches!(role, Role::Account(Account::Valid | Account::InBoxes))).iter().any(is_total)
-        && !is_paper_given
-    {
-        table
-            .explained
-            .extend(table.open_columns().into_iter().filter(|column| table.has_numbers(*column)).collect::<Vec<_>>());
+    if total_columns(table).iter().any(is_total) && !is_paper_given {
+        table.explained.extend(table.open_where(|column| table.has_numbers(*column)));
     }
     find_place(table, is_stated || is_proven, asker);
     if !is_stated && !is_proven {
@@ -272,13 +257,13 @@ pub(crate) fn find_candidates(table: &mut Table, is_paper_given: bool, asker: &m
 
 /// Finds the place of each row if no header names it, and asks if nothing shows what the rows are.
 fn find_place(table: &mut Table, are_candidates_known: bool, asker: &mut Asker) {
-    if !table.columns_where(|role| role.is_place() || role == Role::Contest).is_empty()
+    if table.has_where(|role| role.is_place() || role == Role::Contest)
         && (are_candidates_known || table.columns(Role::Option).len() > 1)
     {
         return;
     }
     let is_label = |column: &usize| {
-        let is_numbered = words::is(&table.headers[*column], "row-number");
+        let is_numbered = table.header_is(*column, "row-number");
         (is_numbered || !table.has_numbers(*column)) && table.filled(*column).len() == table.counted.len()
     };
     match table.open_columns().into_iter().find(is_label) {

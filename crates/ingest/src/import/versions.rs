@@ -6,7 +6,7 @@ use saylau_i18n::message::msg;
 use saylau_manifest::VersionOrder;
 
 use super::contests::{Contest, Part};
-use super::places::distinct;
+
 use super::{Answer, Argument, Request, Role, sources, words};
 use crate::checks::{Asker, Check, listed};
 
@@ -17,8 +17,8 @@ fn versioned<'c>(contest: &'c Contest) -> impl Iterator<Item = (&'c Part<'c>, us
 
 /// Returns the order of the versions in a contest, if it has several, or asks about it.
 pub(crate) fn find_order(contest: &Contest, request: &Request, asker: &mut Asker) -> Option<VersionOrder> {
-    let cells = versioned(contest).flat_map(|(part, column)| distinct(part, &part.table.rows.columns[column]));
-    let cells: BTreeSet<&str> = cells.map(|(cell, _)| cell).collect();
+    let cells: BTreeSet<&str> =
+        versioned(contest).flat_map(|(part, column)| part.cells(column)).map(|(cell, _)| cell).collect();
     let (first, column) = versioned(contest).next().filter(|_| cells.len() > 1)?;
     let stages = ["provisional", "final"].map(|stage| cells.iter().find(|cell| words::is(cell, stage)));
     let stages = VersionOrder::Listed(stages.into_iter().flatten().map(|cell| (*cell).to_owned()).collect());
@@ -43,10 +43,10 @@ pub(crate) fn find_order(contest: &Contest, request: &Request, asker: &mut Asker
             [Argument::placeholder("only", format_args!("{}=VALUE", table.reference(column)))],
             msg!("choice-only-this"),
         ),
-        Answer::new([table.column_option(Role::None, &[column])], msg!("choice-column-not-needed")),
+        table.answer(Role::None, &[column], msg!("choice-column-not-needed")),
         Answer::advice(msg!("hint-version-formats")),
     ];
-    asker.ask(Check::Reading, table.head.name.clone(), text, answers);
+    table.ask(asker, text, answers);
     None
 }
 
@@ -57,7 +57,7 @@ fn check_complete(contest: &Contest, order: &VersionOrder, asker: &mut Asker) {
         let table = part.table;
         let (names, ways) = (table.joined(&part.station), table.joined(&sources::parts(table)));
         for row in &part.rows {
-            let rank = order.version(table.rows.cell(row, column)).map(|version| version.rank);
+            let rank = order.version(table.cell(row, column)).map(|version| version.rank);
             let rows = stations.entry(names.cell(row).to_owned()).or_default().entry(rank).or_default();
             for (label, _) in part.vote.entries(row) {
                 let label = part.name(label).unwrap_or(&part.vote.labels[label]);

@@ -52,7 +52,7 @@ impl Factors {
 
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "called for each row in several passes")]
-    fn of(&self, row: usize) -> Option<u64> {
+    fn at(&self, row: usize) -> Option<u64> {
         match self {
             Self::Counts(counts) => Some(counts.at(row)),
             Self::Votes(columns) if let [(column, figures)] = &columns[..] => figures[column.code(row)],
@@ -81,6 +81,7 @@ impl Vote {
         };
         let mut cells = Vec::new();
         for (index, column) in sources.into_iter().enumerate() {
+            let is_blank = |cell: &str| question.blank.iter().any(|blank| blank == cell);
             let mut entries = |cell: &str| match table.shape {
                 Some(Shape::Long) => vec![(label(cell), 1)],
                 Some(Shape::Wide) if is_nothing(cell) => Vec::new(),
@@ -88,16 +89,10 @@ impl Vote {
                 Some(Shape::Wide) => vec![(index, table.numbers.whole_number(cell.as_bytes()).unwrap_or(0))],
                 _ if question.holds == ValueKind::Marks => vec![(index, u64::from(mark(cell) == Some(true)))],
                 _ if question.holds.is_by_candidate() => {
-                    vec![(
-                        index,
-                        u64::from(
-                            !question.blank.iter().any(|blank| blank == cell)
-                                && figure(question.same.get(cell).map_or(cell, String::as_str))
-                                    .is_some_and(|rank| rank > 0 || question.from_zero),
-                        ),
-                    )]
+                    let rank = figure(question.same.get(cell).map_or(cell, String::as_str));
+                    vec![(index, u64::from(!is_blank(cell) && rank.is_some_and(|rank| rank > 0 || question.from_zero)))]
                 }
-                _ if question.blank.iter().any(|blank| blank == cell) => Vec::new(),
+                _ if is_blank(cell) => Vec::new(),
                 _ => question.names(cell).into_iter().map(|(_, name)| (label(name), 1)).collect(),
             };
             let by_code = column.values.iter().map(|cell| entries(cell)).collect();
@@ -111,7 +106,7 @@ impl Vote {
     #[inline]
     pub(crate) fn entries(&self, row: usize) -> impl Iterator<Item = (usize, Option<u64>)> {
         let (entries, factor) =
-            (self.cells.iter().flat_map(move |(column, by_code)| &by_code[column.code(row)]), self.factors.of(row));
+            (self.cells.iter().flat_map(move |(column, by_code)| &by_code[column.code(row)]), self.factors.at(row));
         entries.map(move |(label, figure)| (*label, factor.map(|factor| factor.saturating_mul(*figure))))
     }
 
@@ -119,7 +114,7 @@ impl Vote {
     #[inline]
     pub(crate) fn for_each_entry(&self, rows: &RowSet, mut visit: impl FnMut(usize, usize, Option<u64>)) {
         for row in rows {
-            let factor = self.factors.of(row);
+            let factor = self.factors.at(row);
             for (column, by_code) in &self.cells {
                 for (label, figure) in &by_code[column.code(row)] {
                     visit(row, *label, factor.map(|factor| factor.saturating_mul(*figure)));
@@ -139,8 +134,9 @@ impl Vote {
     }
 }
 
-fn positions(columns: &[usize]) -> Vec<Position> {
-    columns.iter().copied().map(Position).collect()
+/// Returns a question whose `columns` hold names.
+pub(crate) fn by_names(columns: &[usize]) -> Question {
+    Question { columns: columns.iter().copied().map(Position).collect(), ..Question::default() }
 }
 
 /// Returns a question whose `columns` each belong to the candidate in their header.
@@ -148,26 +144,21 @@ pub(crate) fn by_candidate(table: &Table, columns: &[usize], holds: ValueKind) -
     let name = |column: &usize| {
         Some(table.headers[*column].clone()).filter(|name| !name.is_empty()).unwrap_or_else(|| (column + 1).to_string())
     };
-    Question {
-        columns: positions(columns),
-        holds,
-        candidates: columns.iter().map(name).collect(),
-        ..Question::default()
-    }
+    Question { holds, candidates: columns.iter().map(name).collect(), ..by_names(columns) }
 }
 
 /// Returns the votes of a table whose roles are complete.
 pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Vec<Vote> {
     let (options, mut choices) = (table.columns(Role::Option), table.columns(Role::Choice));
     let only = |question| vec![Vote::new(table, String::new(), question)];
-    let of_names = |columns: &[usize]| Question { columns: positions(columns), ..Question::default() };
+
     if choices.is_empty() {
         choices.extend(table.column(Role::Party));
     }
     match table.shape {
         None => return Vec::new(),
         Some(Shape::Wide) => return only(by_candidate(table, &options, ValueKind::Marks)),
-        Some(Shape::Long) => return only(of_names(&choices)),
+        Some(Shape::Long) => return only(by_names(&choices)),
         Some(Shape::Ballots) => {}
     }
     if let Some(votes) = grids::find(table, request, paper) {
@@ -179,7 +170,7 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Vec<Vote>
     // Next to a candidate, a party is a second vote only if the law has one and it is not implied by the first.
     let is_own_vote = |party: &usize| {
         let [choice, party] = [choices[0], *party].map(|column| &table.rows.columns[column]);
-        request.choices.has_both_votes(request.law()) && !table.determines(choice, party)
+        request.has_both_votes() && !table.determines(choice, party)
     };
     choices.extend(table.column(Role::Party).filter(is_own_vote));
     let vote = |column: &usize| {
@@ -187,7 +178,7 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Vec<Vote>
         let separator = separator(table, *column, request, paper);
         let whole = request.paper.iter().map(|line| line.name.clone());
         let whole = whole.filter(|name| separator.as_ref().is_some_and(|separator| name.contains(separator))).collect();
-        Vote::new(table, title, Question { separator, whole, ..of_names(&[*column]) })
+        Vote::new(table, title, Question { separator, whole, ..by_names(&[*column]) })
     };
     choices.iter().map(vote).collect()
 }
@@ -206,8 +197,7 @@ pub(crate) fn separator(table: &Table, column: usize, request: &Request, paper: 
         let is_name = |name: &str| {
             is_alone(name)
                 || (table.form.is_some() && [";", ","].contains(separator) && cells_with[name] > 1)
-                || (request.choices.votes_each.is_some_and(|each| each > 1)
-                    && (cells_with[name] > 1 || *separator != ","))
+                || (request.choices.has_several_votes() && (cells_with[name] > 1 || *separator != ","))
         };
         let is_list = |cell: &str| {
             let has = |role| cell.split(*separator).any(|name| words::option_role(name.trim()) == role);

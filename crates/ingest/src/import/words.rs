@@ -59,9 +59,10 @@ impl Dictionary {
                 if has_terms {
                     dictionary.terms.extend(normalise(list).split(' ').map(str::to_owned));
                 }
-                let (required, excluded) = list.split_once(" ! ").map_or((list, None), |(a, b)| (a, Some(b)));
-                let (required, excluded) = (required.split(" & ").map(phrases).collect(), excluded.map(phrases));
-                dictionary.rules.push(Rule::new(meaning, required, excluded.unwrap_or_default()));
+                let (required, excluded) = list
+                    .split_once(" ! ")
+                    .map_or((list, Vec::new()), |(required, excluded)| (required, phrases(excluded)));
+                dictionary.rules.push(Rule::new(meaning, required.split(" & ").map(phrases).collect(), excluded));
             }
         }
         dictionary
@@ -223,6 +224,16 @@ pub(crate) fn match_header(header: &str) -> Option<(Role, Match)> {
 /// Returns the role that a header suggests.
 pub fn header_role(header: &str) -> Option<Role> {
     match_header(header).map(|(role, _)| role)
+}
+
+/// Returns `true` if one of `headers` is a documented header of the choice.
+pub(crate) fn has_choice_header(headers: &[String]) -> bool {
+    headers.iter().any(|header| match_header(header) == Some((Role::Choice, Match::Documented)))
+}
+
+/// Like [`header_role`], but only if the dictionary has the whole header.
+pub(crate) fn exact_role(header: &str) -> Option<Role> {
+    match_header(header).filter(|(_, how)| *how < Match::Part).map(|(role, _)| role)
 }
 
 /// Returns `true` if a header or label is that of a percentage.
