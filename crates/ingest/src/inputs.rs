@@ -54,8 +54,8 @@ pub(crate) struct RowCounts {
     pub mapping: Option<u64>,
 }
 
-/// A file read into memory, with the rows read for each of its usages.
-type InMemoryFile = (ReadFile, Vec<SourceRows>);
+/// A file with the rows read for each of its usages, or `None` if no usage needs it in memory.
+type InMemoryFile = (Option<ReadFile>, Vec<SourceRows>);
 
 impl Inputs {
     /// Expands the file patterns of all sources into files and usages.
@@ -91,7 +91,7 @@ impl Inputs {
 
     /// Returns the path of a usage's file.
     pub(crate) fn path(&self, usage: usize) -> &str {
-        &self.files[self.usages[usage].file].path
+        &self.file(usage).path
     }
 
     /// Returns the input file of a usage.
@@ -101,12 +101,8 @@ impl Inputs {
 
     /// Returns the contiguous range of usage indices of each file.
     pub(crate) fn usage_ranges(&self) -> Vec<Range<usize>> {
-        let mut uses = vec![0..0; self.files.len()];
-        for (number, usage) in self.usages.iter().enumerate() {
-            let range = &mut uses[usage.file];
-            *range = if range.start == range.end { number..number + 1 } else { range.start..number + 1 };
-        }
-        uses
+        let start = |file| self.usages.partition_point(|usage| usage.file < file);
+        (0..self.files.len()).map(|file| start(file)..start(file + 1)).collect()
     }
 
     /// Reads every file with the reader for its layout. Returns the files in order, and one reading per usage in order.
@@ -118,19 +114,17 @@ impl Inputs {
         mut described: Described,
         hints: DraftHints,
     ) -> Result<(Vec<ReadFile>, Vec<SourceRows>), Error> {
-        let sources = || (0..scope.settings.sources.len()).zip(&scope.settings.sources);
-        let cvr_sources = sources().filter(|(_, source)| matches!(source.layout, Layout::Cvr { .. }));
-        let cvr_sources: Vec<usize> = cvr_sources.map(|(source, _)| source).collect();
-        let described_sources = sources().filter(|(_, source)| source.layout.free_form().is_some());
-        let described_sources: Vec<usize> = described_sources.map(|(source, _)| source).collect();
+        let sources = &scope.settings.sources;
+        let is_cvr = |source: &usize| matches!(sources[*source].layout, Layout::Cvr { .. });
+        let cvr_sources: Vec<usize> = (0..sources.len()).filter(is_cvr).collect();
+        let has_own_reader = |source: &usize| is_cvr(source) || sources[*source].layout.free_form().is_some();
         let mut excluded =
-            cvr_sources.iter().chain(&described_sources).flat_map(|&source| self.source_usages(source)).collect();
+            (0..sources.len()).filter(has_own_reader).flat_map(|source| self.source_usages(source)).collect();
         let mut streamed = ballot_groups::count(scope, folder, self, &excluded, hints, options)?;
         excluded.extend(streamed.iter().map(|(usage, ..)| *usage));
         let mut files = Vec::new();
         let mut readings = Vec::new();
-        for read in self.read_in_memory(scope, folder, &excluded, options)? {
-            let (file, file_readings) = read.map_or((None, Vec::new()), |(file, readings)| (Some(file), readings));
+        for (file, file_readings) in self.read_in_memory(scope, folder, &excluded, options)? {
             files.push(file);
             readings.extend(file_readings);
         }
@@ -180,15 +174,16 @@ impl Inputs {
         folder: &Folder,
         excluded: &BTreeSet<usize>,
         options: &Options,
-    ) -> Result<Vec<Option<InMemoryFile>>, Error> {
+    ) -> Result<Vec<InMemoryFile>, Error> {
         let cache = MappingCache::default();
-        let all: Vec<(&InputFile, Range<usize>)> = self.files.iter().zip(self.usage_ranges()).collect();
-        let files: Vec<Result<_, Error>> = all
-            .into_par_iter()
+        let files: Vec<Result<_, Error>> = self
+            .files
+            .par_iter()
+            .zip(self.usage_ranges())
             .map(|(file, uses)| {
                 let uses: Vec<usize> = uses.filter(|usage| !excluded.contains(usage)).collect();
                 if uses.is_empty() {
-                    return Ok(None);
+                    return Ok((None, Vec::new()));
                 }
                 let bytes = folder.read_text(&file.path, &file.opening)?;
                 let readings = uses
@@ -199,7 +194,7 @@ impl Inputs {
                     progress(bytes.length);
                 }
                 let (sha256, length, read_as) = (bytes.sha256.clone(), bytes.length, bytes.read_as.clone());
-                Ok(Some((ReadFile { sha256, length, read_as, bytes: Some(bytes) }, readings)))
+                Ok((Some(ReadFile { sha256, length, read_as, bytes: Some(bytes) }), readings))
             })
             .collect();
         // Report the first error in file order, regardless of which thread failed first.
@@ -309,27 +304,22 @@ impl Inputs {
         let mut rows = Vec::new();
         for aside in aside {
             let Origin { usage, place } = aside.origin;
-            let file = self.usages[usage].file;
-            if *listed.entry((file, place, aside.code, &aside.row)).or_insert(usage) == usage {
-                let is_secret = scope.settings.sources[self.usages[usage].source].layout.contains_ballots();
-                rows.push(self.describe_row(is_secret, &files[file], file, aside));
+            let Usage { file, source } = self.usages[usage];
+            if *listed.entry((file, place, aside.code, &aside.row)).or_insert(usage) != usage {
+                continue;
             }
+            let row = match (&aside.row, &files[file].bytes) {
+                // Quoting a ballot next to its station and number would break ballot secrecy.
+                _ if scope.settings.sources[source].layout.contains_ballots() => String::new(),
+                (Some(text), _) => text.clone(),
+                (None, Some(bytes)) => row_text(bytes, place),
+                (None, None) => String::new(),
+            };
+            let place = Place { file: self.files[file].path.clone(), line: place.line, column: None };
+            rows.push(SetAside { place, code: aside.code.to_string(), row });
         }
         rows.sort();
         rows
-    }
-
-    fn describe_row(&self, is_secret: bool, read: &ReadFile, file: usize, aside: &SetAsideRow) -> SetAside {
-        let row = aside.origin.place;
-        let text = match (&aside.row, &read.bytes) {
-            // Quoting a ballot next to its station and number would break ballot secrecy.
-            _ if is_secret => String::new(),
-            (Some(text), _) => text.clone(),
-            (None, Some(bytes)) => row_text(bytes, row),
-            (None, None) => String::new(),
-        };
-        let place = Place { file: self.files[file].path.clone(), line: row.line, column: None };
-        SetAside { place, code: aside.code.to_string(), row: text }
     }
 }
 

@@ -1,7 +1,6 @@
 //! The options of a count, none of which changes its figures.
 
-use crate::below;
-use crate::below::OpenSigned;
+use crate::below::{self, OpenSigned};
 use saylau_sources::ballots::Scanner;
 use saylau_sources::opening::OpenSettings;
 

@@ -12,7 +12,7 @@ use toml::Spanned;
 
 use crate::below::Part;
 use crate::register::Register;
-use saylau_manifest::{Constituencies, ContestSettings, ElectionFile, Settings, SourceSettings};
+use saylau_manifest::{Constituencies, ContestSelector, ContestSettings, ElectionFile, Settings, SourceSettings};
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::Error;
 use saylau_sources::reason::Reason;
@@ -27,7 +27,7 @@ pub(crate) struct Scope<'a> {
     /// The register of stations, if any.
     pub register: Option<&'a Register>,
     /// The accepted results of lower commissions.
-    pub parts: std::collections::BTreeMap<usize, Part<'a>>,
+    pub parts: BTreeMap<usize, Part<'a>>,
     contests: FxHashMap<&'a str, usize>,
     /// For each contest, the index of each listed constituency.
     constituencies: Vec<FxHashMap<&'a str, usize>>,
@@ -45,11 +45,12 @@ impl<'a> Scope<'a> {
     pub(crate) fn new(settings: &'a Settings, file: &'a ElectionFile, register: Option<&'a Register>) -> Self {
         let contests = &settings.election.contests;
         let regions = &settings.election.regions;
+        let with_settings = || contests.iter().zip(&settings.contests);
         Self {
             settings,
             file,
             register,
-            parts: std::collections::BTreeMap::new(),
+            parts: BTreeMap::new(),
             contests: contests.iter().enumerate().map(|(index, contest)| (contest.id.as_str(), index)).collect(),
             constituencies: contests
                 .iter()
@@ -57,18 +58,14 @@ impl<'a> Scope<'a> {
                     contest.constituencies.iter().enumerate().map(|(index, item)| (item.id.as_str(), index)).collect()
                 })
                 .collect(),
-            options: contests
-                .iter()
-                .zip(&settings.contests)
+            options: with_settings()
                 .map(|(contest, contest_settings)| {
                     let listed = contest.constituencies.iter().flat_map(|item| &item.options);
                     listed.chain(&contest_settings.shared).map(|option| (option.id.as_str(), &option.id)).collect()
                 })
                 .collect(),
             shared: settings.contests.iter().map(|contest_settings| index_options(&contest_settings.shared)).collect(),
-            own_papers: contests
-                .iter()
-                .zip(&settings.contests)
+            own_papers: with_settings()
                 .map(|(contest, contest_settings)| index_own_papers(contest, contest_settings))
                 .collect(),
             regions: (!regions.is_empty()).then(|| regions.iter().map(|region| region.id.as_str()).collect()),
@@ -182,19 +179,19 @@ enum ContestSource {
 impl Locator {
     /// Resolves a source's location columns against a sheet's header.
     pub(crate) fn new(source: &SourceSettings, sheet: &Sheet, file: &ElectionFile) -> Result<Self, Error> {
-        use saylau_manifest::ContestSelector;
+        let all = |names: &[Spanned<ColumnName>]| -> Result<Vec<usize>, Error> {
+            names.iter().map(|name| sheet.column(name, file)).collect()
+        };
         let optional =
             |column: &Option<Spanned<ColumnName>>| column.as_ref().map(|name| sheet.column(name, file)).transpose();
         Ok(Self {
             contest: match &source.contest {
                 ContestSelector::Fixed(contest) => ContestSource::Source(*contest),
-                ContestSelector::Columns(names) => {
-                    ContestSource::Columns(names.iter().map(|name| sheet.column(name, file)).collect::<Result<_, _>>()?)
-                }
+                ContestSelector::Columns(names) => ContestSource::Columns(all(names)?),
                 ContestSelector::File => ContestSource::File,
             },
-            station: source.station.iter().map(|name| sheet.column(name, file)).collect::<Result<_, _>>()?,
-            station_else: source.station_else.iter().map(|name| sheet.column(name, file)).collect::<Result<_, _>>()?,
+            station: all(&source.station)?,
+            station_else: all(&source.station_else)?,
             region: optional(&source.region)?,
             constituency: optional(&source.constituency)?,
             spellings: source.ballots.places.clone(),
@@ -244,12 +241,12 @@ impl Locator {
             ContestSource::Source(_) | ContestSource::File => Vec::new(),
             ContestSource::Columns(columns) => columns.clone(),
         };
-        let to_vec = |column: Option<usize>| column.into_iter().collect();
+
         [
             (Meaning::Contest, contest),
             (Meaning::Station, self.station.iter().chain(&self.station_else).copied().collect()),
-            (Meaning::Region, to_vec(self.region)),
-            (Meaning::Constituency, to_vec(self.constituency)),
+            (Meaning::Region, Vec::from_iter(self.region)),
+            (Meaning::Constituency, Vec::from_iter(self.constituency)),
         ]
     }
 
@@ -316,14 +313,8 @@ impl PlaceCells<'_> {
     /// Resolves a station's constituency and region from these cells and the register. Returns an error if they are
     /// unknown or disagree.
     pub(crate) fn locate(&self, scope: &Scope, contest: usize, name: &str) -> Result<Located, Reason> {
-        let unknown = || {
-            let reason = Reason { code: Code::StationUnknown, column: self.station, values: Vec::new() };
-            reason.text("station", name)
-        };
-        let registered = match scope.register {
-            Some(register) => Some(register.station(name).ok_or_else(unknown)?),
-            None => None,
-        };
+        let unknown = || self.reason(Code::StationUnknown).text("station", name);
+        let registered = scope.register.map(|register| register.station(name).ok_or_else(unknown)).transpose()?;
         let station = match registered {
             Some(registered) => registered.station.clone(),
             None => Id::new(name).map_err(|_| unknown())?,
@@ -345,6 +336,7 @@ impl PlaceCells<'_> {
             return Ok((Id::nation(), 0));
         }
         let known = |id: &str| scope.constituency(contest, id);
+        let unknown = |id: &str| self.reason(Code::ConstituencyUnknown).text("constituency", id);
         match (self.constituency, registered) {
             (Some((column, name)), registered) => {
                 if name.is_empty() {
@@ -356,17 +348,17 @@ impl PlaceCells<'_> {
                 }
                 known(name).ok_or_else(|| unknown_name_reason(Code::ConstituencyUnknown, column, "constituency", name))
             }
-            (None, Some(registered)) => known(registered.as_str())
-                .ok_or_else(|| self.no_constituency().text("constituency", registered.as_str())),
+            (None, Some(registered)) => known(registered.as_str()).ok_or_else(|| unknown(registered.as_str())),
             (None, None) => match scope.settings.election.contests[contest].constituencies.as_slice() {
                 [only] => Ok((only.id.clone(), 0)),
-                _ => Err(self.no_constituency().text("constituency", "")),
+                _ => Err(unknown("")),
             },
         }
     }
 
-    fn no_constituency(&self) -> Reason {
-        Reason { code: Code::ConstituencyUnknown, column: self.station, values: Vec::new() }
+    /// Returns a reason that points at the station's column.
+    fn reason(&self, code: Code) -> Reason {
+        Reason { code, column: self.station, values: Vec::new() }
     }
 
     fn region(&self, scope: &Scope, registered: Option<&Id>) -> Result<Option<Id>, Reason> {

@@ -13,10 +13,10 @@ use crate::{Decided, Loaded};
 
 /// The validated count produced by an [`Import`](crate::Import).
 pub struct Count {
-    decided: Arc<Decided>,
-    law_error: Option<law::Error>,
-    toml: String,
-    files: Vec<(InputPath, String)>,
+    pub(super) decided: Arc<Decided>,
+    pub(super) law_error: Option<law::Error>,
+    pub(super) toml: String,
+    pub(super) files: Vec<(InputPath, String)>,
 }
 
 /// The votes and the outcome of one round in one constituency.
@@ -52,15 +52,6 @@ fn location_prefix(finding: &Finding) -> String {
 }
 
 impl Count {
-    pub(super) fn new(
-        decided: Decided,
-        law_error: Option<law::Error>,
-        toml: String,
-        files: Vec<(InputPath, String)>,
-    ) -> Self {
-        Self { decided: Arc::new(decided), law_error, toml, files }
-    }
-
     /// Returns the errors, warnings and notes, each with its code and, if it concerns a row, its file and line.
     pub fn findings(&self) -> &[Finding] {
         &self.decided.loaded.findings

@@ -279,7 +279,8 @@ impl Import {
             let loaded = imported.cache.load(&toml, &imported.files, &request.options, self.digests);
             decided = decide(loaded.map_err(strip_location)?)?;
         }
-        Ok(Count::new(decided.0, decided.1, toml, imported.files))
+        let (decided, law_error) = decided;
+        Ok(Count { decided: decided.into(), law_error, toml, files: imported.files })
     }
 }
 

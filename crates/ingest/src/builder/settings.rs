@@ -4,12 +4,9 @@ use std::collections::BTreeMap;
 
 use saylau_i18n::message::{Message, msg};
 use saylau_manifest::manifest::{
-    ContestFormat, ControlFigures, ElectionFormat, OneOrMany, RuleFormat, Spanned, ThresholdFormat, unspanned,
+    ContestFormat, ControlFigures, ElectionFormat, OneOrMany, RuleFormat, Spanned, unspanned,
 };
-use saylau_tally::election::ContestKind;
-use saylau_tally::rules::CustomRule;
-use saylau_tally::{Kind, Rule};
-use saylau_tally::{Threshold, ThresholdIn};
+use saylau_tally::{ContestKind, CustomRule, Kind, Rule, ThresholdIn};
 
 use super::Import;
 use crate::import::paper::key;
@@ -19,27 +16,23 @@ fn unsupported() -> Message {
     msg!("kind-needs-manifest")
 }
 
-fn bar(threshold: Threshold) -> Spanned<ThresholdFormat> {
-    unspanned(threshold.into())
-}
-
 impl Import {
     pub(super) fn choices(&self) -> Result<DraftChoices, Message> {
-        let (kind, rule) = match &self.kind {
-            ContestKind::President => (Kind::President, None),
-            ContestKind::MajilisList => (Kind::MajilisList, None),
-            ContestKind::MajilisConstituency => (Kind::MajilisConstituency, None),
-            ContestKind::Senate => (Kind::Senate, None),
-            ContestKind::Akim => (Kind::Akim, None),
-            ContestKind::Referendum { announced_regions: None, .. } => (Kind::Referendum, None),
+        let kind = match &self.kind {
+            ContestKind::President => Kind::President,
+            ContestKind::MajilisList => Kind::MajilisList,
+            ContestKind::MajilisConstituency => Kind::MajilisConstituency,
+            ContestKind::Senate => Kind::Senate,
+            ContestKind::Akim => Kind::Akim,
+            ContestKind::Referendum { announced_regions: None, .. } => Kind::Referendum,
             ContestKind::Referendum { .. } | ContestKind::Maslikhat { .. } => return Err(unsupported()),
-            ContestKind::Custom(rule) => (Kind::Custom, Some(rule)),
+            ContestKind::Custom(_) => Kind::Custom,
         };
-        let (rule, seats) = match rule {
-            Some(CustomRule::Plurality { seats }) => (Some(Rule::Plurality), Some(*seats)),
-            Some(CustomRule::PartyList { seats, .. }) => (Some(Rule::PartyList), Some(*seats)),
-            Some(CustomRule::Majority { .. }) => (Some(Rule::Majority), None),
-            Some(CustomRule::Question { .. }) => (Some(Rule::Question), None),
+        let (rule, seats) = match self.kind {
+            ContestKind::Custom(CustomRule::Plurality { seats }) => (Some(Rule::Plurality), Some(seats)),
+            ContestKind::Custom(CustomRule::PartyList { seats, .. }) => (Some(Rule::PartyList), Some(seats)),
+            ContestKind::Custom(CustomRule::Majority { .. }) => (Some(Rule::Majority), None),
+            ContestKind::Custom(CustomRule::Question { .. }) => (Some(Rule::Question), None),
             _ => (None, None),
         };
         let (date, title, votes_each) = (Some(self.date), self.title.clone(), self.votes_each);
@@ -65,8 +58,10 @@ impl Import {
     /// Returns the custom rule with its list settings, or `None` if the law decides.
     pub(super) fn rule(&self) -> Result<Option<RuleFormat>, Message> {
         let settings = &self.list_settings;
-        let thresholds: BTreeMap<_, _> =
-            settings.list_thresholds().map(|(list, threshold)| (list.to_owned(), bar(threshold))).collect();
+        let thresholds: BTreeMap<_, _> = settings
+            .list_thresholds()
+            .map(|(list, threshold)| (list.to_owned(), unspanned(threshold.into())))
+            .collect();
         let ContestKind::Custom(rule) = &self.kind else {
             if settings.is_national() || !thresholds.is_empty() {
                 return Err(msg!("threshold-set-by-law"));
