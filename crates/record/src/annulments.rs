@@ -39,10 +39,9 @@ pub fn publish(election: &Election, policy: &Policy, merged: &[MergedRow]) -> El
 impl Record {
     /// Returns `true` if annulments leave a constituency with no counted station and no repeat voting.
     pub fn is_annulled(&self, contest: &Id, constituency: &Id) -> bool {
-        let sums = self.sums.iter().find(|sums| sums.contest == *contest);
         self.election
             .contest(contest)
-            .zip(sums)
+            .zip(self.contest_sums(contest))
             .is_some_and(|(contest, sums)| contest.is_annulled_in(constituency, sums))
     }
 }

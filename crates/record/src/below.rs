@@ -91,10 +91,9 @@ impl Below {
         let reject = |code: Code| rejection(code, given.path);
         let altered = |difference: &Difference| Err(differs(Code::BelowAltered, given.path, difference));
         let signatures = Signatures::of(given.signatures, given.record, record.commission.as_ref());
-        let backing = match Known::Digest(given.commission.to_owned()).backing(&signatures, &record.election) {
-            Ok(backing) => backing,
-            Err(difference) => return Err(differs(Code::BelowOtherCommission, given.path, &difference)),
-        };
+        let backing = Known::Digest(given.commission.to_owned())
+            .backing(&signatures, &record.election)
+            .map_err(|difference| differs(Code::BelowOtherCommission, given.path, &difference))?;
         if let Some(invalid) = signatures.first_wrong() {
             return altered(&invalid);
         }
@@ -103,7 +102,7 @@ impl Below {
                 signatures.files.iter().filter(|(_, standing)| matches!(standing, Standing::Foreign(_))).count();
             let code = if backing.signed == 0 { Code::BelowUnsigned } else { Code::BelowTooFewSignatures };
             let finding = reject(code).with("signed", backing.signed).with("must_sign", backing.must_sign);
-            return Err(Box::new(finding.with("foreign", u64::try_from(foreign).unwrap_or(u64::MAX))));
+            return Err(Box::new(finding.with("foreign", foreign as u64)));
         }
         if record.digests.results_csv != given.results_csv {
             return altered(&difference("results.csv", "SHA-256", &record.digests.results_csv, given.results_csv));

@@ -47,9 +47,7 @@ impl Path<'_> {
 
 fn write_value(value: &Value, path: &Path, bytes: &mut Vec<u8>) -> Result<(), Error> {
     match value {
-        Value::Null => bytes.extend_from_slice(b"null"),
-        Value::Bool(true) => bytes.extend_from_slice(b"true"),
-        Value::Bool(false) => bytes.extend_from_slice(b"false"),
+        Value::Null | Value::Bool(_) => bytes.extend_from_slice(value.to_string().as_bytes()),
         Value::Number(number) => match number.as_u64() {
             Some(integer) if integer <= MAX_SAFE_INTEGER => put_number(integer, bytes),
             _ => {
@@ -119,28 +117,13 @@ fn four_digits(number: u64) -> u32 {
 
 /// Appends `text` as a JSON string, escaped like ECMAScript's `JSON.stringify`, as RFC 8785 requires.
 pub(crate) fn put_string(text: &str, bytes: &mut Vec<u8>) {
-    bytes.push(b'"');
     if text.bytes().all(|byte| byte >= b' ' && byte != b'"' && byte != b'\\') {
+        bytes.push(b'"');
         bytes.extend_from_slice(text.as_bytes());
         bytes.push(b'"');
-        return;
+    } else {
+        bytes.extend_from_slice(Value::from(text).to_string().as_bytes());
     }
-    for character in text.chars() {
-        match character {
-            '"' => bytes.extend_from_slice(b"\\\""),
-            '\\' => bytes.extend_from_slice(b"\\\\"),
-            '\u{8}' => bytes.extend_from_slice(b"\\b"),
-            '\u{c}' => bytes.extend_from_slice(b"\\f"),
-            '\n' => bytes.extend_from_slice(b"\\n"),
-            '\r' => bytes.extend_from_slice(b"\\r"),
-            '\t' => bytes.extend_from_slice(b"\\t"),
-            control if control < ' ' => {
-                bytes.extend_from_slice(format!("\\u{:04x}", u32::from(control)).as_bytes());
-            }
-            other => bytes.extend_from_slice(other.encode_utf8(&mut [0; 4]).as_bytes()),
-        }
-    }
-    bytes.push(b'"');
 }
 
 #[cfg(test)]

@@ -6,7 +6,7 @@
 
 use std::borrow::Cow;
 
-use csv::{ReaderBuilder, Terminator, WriterBuilder};
+use csv::{ReaderBuilder, Writer};
 use saylau_i18n::message::msg;
 
 use crate::difference::{Difference, difference};
@@ -25,21 +25,19 @@ pub fn undo(cell: &str) -> &str {
 ///
 /// A canonical file has the given header, escaped cells, quotes only where necessary and no blank lines.
 pub fn misfit(file: &str, header: &[&str], bytes: &[u8]) -> Option<Difference> {
-    let unreadable = |error: csv::Error| Some(difference(file, "", msg!("expected-valid-csv"), error.to_string()));
-    let mut writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(Vec::new());
-    if let Err(error) = writer.write_record(header) {
-        return unreadable(error);
-    }
-    for row in ReaderBuilder::new().has_headers(false).from_reader(bytes).records().skip(1) {
-        let written = row.and_then(|row| writer.write_record(row.iter().map(|cell| defuse(undo(cell)).into_owned())));
-        if let Err(error) = written {
-            return unreadable(error);
-        }
-    }
-    match writer.into_inner() {
+    match canonical_form(header, bytes) {
         Ok(expected) => Difference::of_lines(file, &expected, bytes),
-        Err(error) => unreadable(error.into_error().into()),
+        Err(error) => Some(difference(file, "", msg!("expected-valid-csv"), error.to_string())),
     }
+}
+
+fn canonical_form(header: &[&str], bytes: &[u8]) -> csv::Result<Vec<u8>> {
+    let mut writer = Writer::from_writer(Vec::new());
+    writer.write_record(header)?;
+    for row in ReaderBuilder::new().has_headers(false).from_reader(bytes).records().skip(1) {
+        writer.write_record(row?.iter().map(|cell| defuse(undo(cell)).into_owned()))?;
+    }
+    writer.into_inner().map_err(|error| error.into_error().into())
 }
 
 #[cfg(test)]

@@ -17,21 +17,13 @@ impl Record {
     /// Recomputes [`nearness`](Self::nearness) and returns the first difference from the stored values.
     pub fn nearness_differs(&self, edition: &Edition) -> Option<Difference> {
         let (closeness, certainty) = self.nearness(edition);
-        let mismatch = |at, expected, found| Some(difference("record.json", at, expected, found));
-        if closeness != self.closeness {
-            let (expected, found) = first_mismatch(&closeness, &self.closeness);
-            return mismatch("closeness", expected, found);
-        }
-        if certainty != self.certainty {
-            let (expected, found) = first_mismatch(&certainty, &self.certainty);
-            return mismatch("certainty", expected, found);
-        }
-        None
+        first_mismatch("closeness", &closeness, &self.closeness)
+            .or_else(|| first_mismatch("certainty", &certainty, &self.certainty))
     }
 }
 
 /// Returns the first pair of elements that differ, as JSON.
-fn first_mismatch<T: PartialEq + serde::Serialize>(expected: &[T], found: &[T]) -> (Message, Message) {
+fn first_mismatch<T: PartialEq + serde::Serialize>(at: &str, expected: &[T], found: &[T]) -> Option<Difference> {
     let index = expected.iter().zip(found).take_while(|(expected, found)| expected == found).count();
     let describe = |items: &[T]| {
         items
@@ -39,5 +31,5 @@ fn first_mismatch<T: PartialEq + serde::Serialize>(expected: &[T], found: &[T]) 
             .and_then(|item| serde_json::to_string(item).ok().map(Message::same))
             .unwrap_or_else(|| msg!("noun-nothing"))
     };
-    (describe(expected), describe(found))
+    (expected != found).then(|| difference("record.json", at, describe(expected), describe(found)))
 }

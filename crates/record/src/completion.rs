@@ -47,10 +47,9 @@ impl Completed {
             return Err(msg!("completes-not-earlier", date));
         }
         for contest in election.contests.iter().filter(|contest| contest.first_round().is_none()) {
-            contest
-                .constituencies
-                .iter()
-                .try_for_each(|paper| record.seat_for(contest, paper, by_election).map(drop))?;
+            for paper in &contest.constituencies {
+                record.seat_for(contest, paper, by_election)?;
+            }
         }
         Ok(Self { title, date, sha256: digest::sha256(bytes), by_election })
     }
@@ -83,12 +82,19 @@ pub fn last_round<'r>(
     first: &Id,
     constituency: &Id,
 ) -> Option<&'r Determination> {
-    let in_contest = |contest: &Id| {
-        let result = results.iter().find(|result| result.contest == *contest)?;
-        result.determinations.iter().find(|determination| determination.constituency == *constituency)
-    };
     let mut runoffs = election.contests.iter().filter(|contest| contest.first_round() == Some(first));
-    runoffs.find_map(|runoff| in_contest(&runoff.id)).or_else(|| in_contest(first))
+    runoffs
+        .find_map(|runoff| determination(results, &runoff.id, constituency))
+        .or_else(|| determination(results, first, constituency))
+}
+
+pub(crate) fn determination<'r>(
+    results: &'r [ContestResult],
+    contest: &Id,
+    constituency: &Id,
+) -> Option<&'r Determination> {
+    let result = results.iter().find(|result| result.contest == *contest)?;
+    result.determinations.iter().find(|determination| determination.constituency == *constituency)
 }
 
 impl Record {

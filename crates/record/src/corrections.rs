@@ -77,21 +77,6 @@ impl Corrections {
     ///
     /// # Errors
     ///
-    /// Returns [`Error::Document`] if `edition` is unknown or the corrections are inconsistent with the sums.
-    pub fn of(
-        corrections: &[Correction],
-        election: &Election,
-        after: &[ContestSums],
-        decisions: &[RecordedDecision],
-        edition: &str,
-    ) -> Result<Self, Error> {
-        Self::by(corrections, election, after, decisions, law::Edition::named(edition))
-    }
-
-    /// Like [`of`](Self::of), but takes a resolved edition, which may include the election's custom quorum.
-    ///
-    /// # Errors
-    ///
     /// Returns [`Error::Document`] if `edition` is `None` or the corrections are inconsistent with the sums.
     pub fn by(
         corrections: &[Correction],
@@ -158,8 +143,7 @@ fn check_chain(corrections: &[Correction], election: &Election, counts: &[Contes
             let at = format!("corrections.made[{index}].correction.old");
             return Some(difference("record.json", &at, describe_figure(before), describe_figure(entry.old)));
         }
-        let previous_line = index.checked_sub(1).map(|before| corrections[before].line);
-        if previous_line.is_some_and(|before| before >= entry.line) {
+        if index > 0 && corrections[index - 1].line >= entry.line {
             let at = format!("corrections.made[{index}].correction.line");
             return Some(difference("record.json", &at, msg!("expected-increasing-lines"), entry.line.to_string()));
         }
@@ -172,9 +156,8 @@ fn check_chain(corrections: &[Correction], election: &Election, counts: &[Contes
         let Some(row) = rows().find(|row| row.station == *station) else {
             // A small station may be part of a merged row, which has only the combined figures.
             let merged = rows().any(|row| row.station.as_str().split('+').any(|part| part == station.as_str()));
-            let found = station.as_str();
-            let stations = msg!("expected-known-station");
-            return (!merged).then(|| difference("record.json", at("station"), stations, found));
+            return (!merged)
+                .then(|| difference("record.json", at("station"), msg!("expected-known-station"), station.as_str()));
         };
         if row.region != correction.region {
             let region = |region: &Option<Id>| region.as_ref().map_or_else(|| msg!("found-none"), Id::to_message);

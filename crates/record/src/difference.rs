@@ -47,48 +47,31 @@ impl Difference {
         if expected == found {
             return None;
         }
-        let mut lines = (expected.split_inclusive(|byte| *byte == b'\n'), found.split_inclusive(|byte| *byte == b'\n'));
-        let mut number = 1_u64;
-        loop {
-            let pair = (lines.0.next(), lines.1.next());
-            if pair.0 != pair.1 || pair.0.is_none() {
-                let describe_line = |line: Option<&[u8]>| line.map_or_else(|| msg!("noun-nothing"), excerpt);
-                return Some(Self {
-                    file: file.to_owned(),
-                    at: msg!("noun-line", number),
-                    expected: describe_line(pair.0),
-                    found: describe_line(pair.1),
-                });
-            }
-            number += 1;
-        }
+        let [mut expected, mut found] = [expected, found].map(|text| text.split_inclusive(|byte| *byte == b'\n'));
+        let pairs = std::iter::repeat_with(|| (expected.next(), found.next()));
+        let (number, (expected, found)) = (1_u64..).zip(pairs).find(|(_, (expected, found))| expected != found)?;
+        let describe = |line: Option<&[u8]>| line.map_or_else(|| msg!("noun-nothing"), excerpt);
+        Some(difference(file, msg!("noun-line", number), describe(expected), describe(found)))
     }
 
     /// Returns the first member at which two JSON values differ, or `None` if they are equal.
     pub fn of_json(file: &str, expected: &Value, found: &Value) -> Option<Self> {
-        diff(expected, found, String::new()).map(|(at, expected, found)| difference(file, at, expected, found))
+        diff(file, "", Some(expected), Some(found))
     }
 }
 
-fn diff(expected: &Value, found: &Value, at: String) -> Option<(String, Message, Message)> {
+fn diff(file: &str, at: &str, expected: Option<&Value>, found: Option<&Value>) -> Option<Difference> {
     match (expected, found) {
-        (Value::Object(expected), Value::Object(found)) => {
-            let names = expected.keys().chain(found.keys().filter(|name| !expected.contains_key(*name)));
-            names.into_iter().find_map(|name| {
+        (Some(Value::Object(expected)), Some(Value::Object(found))) => {
+            let mut names = expected.keys().chain(found.keys().filter(|name| !expected.contains_key(*name)));
+            names.find_map(|name| {
                 let at = if at.is_empty() { name.clone() } else { format!("{at}.{name}") };
-                diff_optional(expected.get(name), found.get(name), at)
+                diff(file, &at, expected.get(name), found.get(name))
             })
         }
-        (Value::Array(expected), Value::Array(found)) => (0..expected.len().max(found.len()))
-            .find_map(|index| diff_optional(expected.get(index), found.get(index), format!("{at}[{index}]"))),
-        _ => (expected != found).then(|| (at, describe_value(Some(expected)), describe_value(Some(found)))),
-    }
-}
-
-fn diff_optional(expected: Option<&Value>, found: Option<&Value>, at: String) -> Option<(String, Message, Message)> {
-    match (expected, found) {
-        (Some(expected), Some(found)) => diff(expected, found, at),
-        (expected, found) => Some((at, describe_value(expected), describe_value(found))),
+        (Some(Value::Array(expected)), Some(Value::Array(found))) => (0..expected.len().max(found.len()))
+            .find_map(|index| diff(file, &format!("{at}[{index}]"), expected.get(index), found.get(index))),
+        _ => (expected != found).then(|| difference(file, at, describe_value(expected), describe_value(found))),
     }
 }
 
@@ -114,14 +97,17 @@ pub fn json_difference(
     found: &impl serde::Serialize,
 ) -> Option<Difference> {
     let (expected, found) = (serde_json::to_value(expected).ok()?, serde_json::to_value(found).ok()?);
-    let (at, expected, found) = diff(&expected, &found, at.to_owned())?;
-    Some(difference("record.json", at, expected, found))
+    diff("record.json", at, Some(&expected), Some(&found))
 }
 
 /// Creates a [`Difference`].
 pub fn difference(file: &str, at: impl ToMessage, expected: impl ToMessage, found: impl ToMessage) -> Difference {
-    let [at, expected, found] = [at.to_message(), expected.to_message(), found.to_message()];
-    Difference { file: file.to_owned(), at, expected, found }
+    Difference {
+        file: file.to_owned(),
+        at: at.to_message(),
+        expected: expected.to_message(),
+        found: found.to_message(),
+    }
 }
 
 #[cfg(test)]

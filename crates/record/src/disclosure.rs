@@ -5,8 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_tally::count::Accounts;
-use saylau_tally::count::{ContestCount, Count, Figure};
+use saylau_tally::count::{Accounts, ContestCount, Count, Figure};
 use saylau_tally::secrecy::told;
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
@@ -87,9 +86,8 @@ fn find_revealed(
     // there are finitely many.
     loop {
         known.compact_sort_by_key(|(stations, _)| stations.len());
-        let new: Vec<StationSum> = known.iter().filter_map(|whole| remainder(whole, &known)).collect();
-        let new: Vec<StationSum> =
-            new.into_iter().filter(|(rest, _)| known.iter().all(|(other, _)| other != rest)).collect();
+        let derived = known.iter().filter_map(|whole| remainder(whole, &known));
+        let new: Vec<StationSum> = derived.filter(|(rest, _)| known.iter().all(|(other, _)| other != rest)).collect();
         if let Some((stations, _)) = new.iter().find(|(_, count)| reveals_vote(count)) {
             return Some(stations.clone());
         }
@@ -116,7 +114,7 @@ fn checked_subtract(whole: &Count, part: &Count) -> Option<Count> {
         whole.votes.iter().zip(&part.votes).map(|(whole, part)| whole.checked_sub(*part)).collect::<Option<_>>()?;
     let mut accounts = Accounts::new();
     for (account, figure) in whole.accounts.iter() {
-        let subtrahend = part.accounts.get(account).copied().unwrap_or(Figure { sum: 0, stations: 0 });
+        let subtrahend = part.accounts.get(account).copied().unwrap_or_default();
         let remaining = Figure {
             sum: figure.sum.checked_sub(subtrahend.sum)?,
             stations: figure.stations.checked_sub(subtrahend.stations)?,
@@ -133,13 +131,8 @@ fn merged_groups(record: &Record) -> Vec<Vec<Id>> {
     let mut groups: Vec<BTreeSet<Id>> = Vec::new();
     for row in &record.secrecy.merged {
         let mut group: BTreeSet<Id> = row.stations.iter().cloned().collect();
-        groups.retain(|other| {
-            let is_disjoint = other.is_disjoint(&group);
-            if !is_disjoint {
-                group.extend(other.iter().cloned());
-            }
-            is_disjoint
-        });
+        let overlapping: Vec<_> = groups.extract_if(.., |other| !other.is_disjoint(&group)).flatten().collect();
+        group.extend(overlapping);
         groups.push(group);
     }
     groups.sort();

@@ -17,14 +17,14 @@ use crate::difference::{Difference, difference};
 use crate::record::Record;
 use crate::release::PROGRAM;
 use crate::secrecy::DEFINITION;
-use crate::{deputies, mappings, parts, signers};
+use crate::{deputies, digest, mappings, parts, signers};
 
 /// Validates a record and returns the first inconsistent or invalid value.
 pub fn misfit(record: &Record) -> Option<Difference> {
     program(&record.program)
         .or_else(|| validate_text(record))
         .or_else(|| record.commission.as_ref().and_then(signers::misfit))
-        .or_else(|| mappings::misfit(record))
+        .or_else(|| mappings::validate(record))
         .or_else(|| validate_digests(record))
         .or_else(|| validate_min_ballots(record))
         .or_else(|| validate_unique_ids(record))
@@ -83,7 +83,7 @@ fn find_forbidden<'a>(value: &'a Value, is_forbidden: &impl Fn(char) -> bool) ->
 }
 
 fn is_digest(text: &str) -> bool {
-    text.len() == 64 && text.bytes().all(|digit| matches!(digit, b'0'..=b'9' | b'a'..=b'f'))
+    digest::from_hex(text).is_some()
 }
 
 /// The container formats from which an input may have been extracted.
@@ -150,12 +150,12 @@ fn validate_min_ballots(record: &Record) -> Option<Difference> {
 
 /// Rejects duplicate identifiers among regions, contests, a contest's constituencies or a ballot paper's options.
 fn validate_unique_ids(record: &Record) -> Option<Difference> {
-    fn first_duplicate<'a>(ids: impl Iterator<Item = &'a Id>) -> Option<&'a Id> {
+    fn first_duplicate<'a>(mut ids: impl Iterator<Item = &'a Id>) -> Option<&'a Id> {
         let mut seen = BTreeSet::new();
-        ids.into_iter().find(|id| !seen.insert(*id))
+        ids.find(|id| !seen.insert(*id))
     }
     let Election { regions, contests, .. } = &record.election;
-    let constituencies = || contests.iter().flat_map(|contest| &contest.constituencies);
+    let mut constituencies = contests.iter().flat_map(|contest| &contest.constituencies);
     let duplicate = first_duplicate(regions.iter().map(|region| &region.id))
         .or_else(|| first_duplicate(contests.iter().map(|contest| &contest.id)))
         .or_else(|| {
@@ -164,7 +164,7 @@ fn validate_unique_ids(record: &Record) -> Option<Difference> {
                 .find_map(|contest| first_duplicate(contest.constituencies.iter().map(|constituency| &constituency.id)))
         })
         .or_else(|| {
-            constituencies()
+            constituencies
                 .find_map(|constituency| first_duplicate(constituency.options.iter().map(|option| &option.id)))
         })?;
     Some(difference("record.json", "election", msg!("expected-unique-ids"), duplicate.as_str()))

@@ -42,7 +42,7 @@ pub struct Backing {
 impl Backing {
     /// Creates the backing of a result that `signed` members of `commission` have signed.
     pub fn new(commission: &Commission, signed: usize) -> Self {
-        Self { signed: to_u64(signed), members: to_u64(commission.members.len()), must_sign: commission.must_sign }
+        Self { signed: signed as u64, members: commission.members.len() as u64, must_sign: commission.must_sign }
     }
 
     /// Returns `true` if enough members signed.
@@ -61,9 +61,9 @@ impl Known {
     pub fn backing(&self, signatures: &Signatures, election: &Election) -> Result<Backing, Difference> {
         let mismatch =
             |found: Message| difference("record.json", "commission", msg!("expected-given-commission"), found);
-        match (self, &signatures.commission) {
-            (_, None) => Err(mismatch(msg!("noun-nothing"))),
-            (Self::Signers(allowed), Some(recorded)) => {
+        let recorded = signatures.commission.as_ref().ok_or_else(|| mismatch(msg!("noun-nothing")))?;
+        match self {
+            Self::Signers(allowed) => {
                 if let Some(difference) = allowed.difference(recorded) {
                     return Err(difference);
                 }
@@ -71,7 +71,7 @@ impl Known {
                 let backing = allowed.backing(&signatures.keys, election.date);
                 Ok(Backing { must_sign: backing.must_sign.max(recorded.must_sign), ..backing })
             }
-            (Self::Announced(known), Some(recorded)) => {
+            Self::Announced(known) => {
                 let other_election = [
                     ("election.id", known.election.to_string(), election.id.to_string()),
                     ("election.date", known.date.to_string(), election.date.to_string()),
@@ -84,17 +84,13 @@ impl Known {
                     Some(difference) => Err(difference),
                 }
             }
-            (Self::Digest(known), Some(recorded)) => match commission_sha256(recorded) {
+            Self::Digest(known) => match commission_sha256(recorded) {
                 Ok(found) if found == *known => Ok(Backing::new(recorded, signatures.signed().len())),
                 Ok(found) => Err(difference("record.json", "commission, SHA-256", known, found)),
                 Err(_) => Err(mismatch(msg!("found-no-digest"))),
             },
         }
     }
-}
-
-fn to_u64(count: usize) -> u64 {
-    u64::try_from(count).unwrap_or(u64::MAX)
 }
 
 /// An OpenSSH `allowed_signers` file (see `man ssh-keygen`).
@@ -147,7 +143,7 @@ impl AllowedSigners {
 
     /// Returns the first difference from `recorded` in the number of members or in their keys.
     fn difference(&self, recorded: &Commission) -> Option<Difference> {
-        let members = to_u64(recorded.members.len());
+        let members = recorded.members.len() as u64;
         if members != self.members {
             let (expected, found) = (self.members.to_string(), members.to_string());
             return Some(difference("record.json", "commission.members", expected, found));
@@ -187,10 +183,7 @@ impl AllowedSigners {
 }
 
 fn count_owners<'a>(signers: impl Iterator<Item = &'a Signer>) -> u64 {
-    let mut owners: Vec<&str> = signers.map(|signer| signer.owner.as_str()).collect();
-    owners.sort_unstable();
-    owners.dedup();
-    to_u64(owners.len())
+    signers.map(|signer| &signer.owner).collect::<BTreeSet<_>>().len() as u64
 }
 
 /// Parses one entry. Returns `None` if its key cannot sign a result.
@@ -209,7 +202,7 @@ fn parse_signer(line: &str) -> Result<Option<Signer>, Message> {
         Err(error) => return Err(error.to_message()),
     };
     let (mut valid, mut can_sign) = (("0".repeat(14), "9".repeat(14)), true);
-    for option in split_unquoted(options, ',') {
+    for option in options.split(unquoted(|c| c == ',')) {
         let (name, value) = option.split_once('=').unwrap_or((option, ""));
         let value = value.trim_matches('"');
         match name.to_ascii_lowercase().as_str() {
@@ -257,27 +250,17 @@ fn parse_timestamp(text: &str) -> Result<String, Message> {
 
 /// Splits off the first word, ignoring whitespace inside quotes.
 fn split_first_word(text: &str) -> (&str, &str) {
-    let end = unquoted_positions(text, |c| c.is_ascii_whitespace()).next().unwrap_or(text.len());
+    let end = text.find(unquoted(|c| c.is_ascii_whitespace())).unwrap_or(text.len());
     (&text[..end], text[end..].trim_start())
 }
 
-fn split_unquoted(text: &str, separator: char) -> Vec<&str> {
-    let mut start = 0;
-    let mut parts = Vec::new();
-    for end in unquoted_positions(text, |c| c == separator) {
-        parts.push(&text[start..end]);
-        start = end + 1;
-    }
-    parts.push(&text[start..]);
-    parts
-}
-
-fn unquoted_positions(text: &str, predicate: impl Fn(char) -> bool) -> impl Iterator<Item = usize> {
+/// Returns a pattern for a forward search that matches like `predicate`, but only outside double quotes.
+fn unquoted(predicate: fn(char) -> bool) -> impl FnMut(char) -> bool {
     let mut quoted = false;
-    text.char_indices().filter_map(move |(index, c)| {
+    move |c| {
         quoted ^= c == '"';
-        (!quoted && predicate(c)).then_some(index)
-    })
+        !quoted && predicate(c)
+    }
 }
 
 #[cfg(test)]

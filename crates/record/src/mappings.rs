@@ -6,12 +6,11 @@ use saylau_i18n::message::{ToMessage, msg};
 use saylau_tally::mapping::{Column, Mapping};
 use saylau_tally::text::Id;
 
-use crate::difference::Difference;
-use crate::difference::difference;
+use crate::difference::{Difference, difference};
 use crate::record::Record;
 
 /// Validates the mappings against the rest of the record and returns the first inconsistency.
-pub(crate) fn misfit(record: &Record) -> Option<Difference> {
+pub(crate) fn validate(record: &Record) -> Option<Difference> {
     if let Some(mismatch) = validate_numbering(record) {
         return Some(mismatch);
     }
@@ -51,7 +50,7 @@ fn validate_numbering(record: &Record) -> Option<Difference> {
             next = next.max(number + 1);
         }
     }
-    let total = u64::try_from(record.mappings.len()).unwrap_or(u64::MAX);
+    let total = record.mappings.len() as u64;
     (next != total)
         .then(|| difference("record.json", "mappings", msg!("expected-mapping-count", next), total.to_string()))
 }
@@ -71,8 +70,8 @@ fn validate_ids(
     mapping: &Mapping,
     options: Option<&BTreeSet<&Id>>,
 ) -> Option<Difference> {
-    let named = mapping.contest.iter().chain(mapping.contests.values()).chain(mapping.constituencies.keys());
-    if let Some(unknown) = named.into_iter().find(|id| record.election.contest(id).is_none()) {
+    let mut named = mapping.contest.iter().chain(mapping.contests.values()).chain(mapping.constituencies.keys());
+    if let Some(unknown) = named.find(|id| record.election.contest(id).is_none()) {
         return Some(mapping_difference(index, "", msg!("expected-known-contest"), unknown.as_str()));
     }
     let options = options?;
@@ -95,8 +94,7 @@ fn validate_columns(index: usize, mapping: &Mapping) -> Option<Difference> {
     let malformed = |column: &&Column| {
         let is_table_column = column.position.is_some() || column.header.is_some();
         let empty = |text: &Option<String>| text.as_deref() == Some("");
-        let is_valid_part =
-            column.file.as_deref().is_none_or(|is_valid_part| ["name", "folder", "sheet"].contains(&is_valid_part));
+        let is_valid_part = column.file.as_deref().is_none_or(|part| ["name", "folder", "sheet"].contains(&part));
         is_table_column == column.file.is_some()
             || (column.pattern.is_some() && column.file.is_none())
             || column.position == Some(0)
@@ -112,8 +110,8 @@ fn validate_columns(index: usize, mapping: &Mapping) -> Option<Difference> {
 fn validate_distinct_columns(index: usize, mapping: &Mapping) -> Option<Difference> {
     let accounts = mapping.accounts.values().flatten().filter_map(|column| column.position);
     let mut used: BTreeSet<u64> = accounts.collect();
-    let duplicate = mapping.options.iter().find(|(_, column)| column.position.is_some_and(|at| !used.insert(at)));
-    let (option, column) = duplicate?;
+    let (option, column) =
+        mapping.options.iter().find(|(_, column)| column.position.is_some_and(|at| !used.insert(at)))?;
     let position = column.position.unwrap_or_default();
     Some(mapping_difference(
         index,

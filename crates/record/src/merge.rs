@@ -9,14 +9,19 @@ use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use crate::secrecy::{MergedRow, findings, option_ids};
-
-/// The rows of one constituency, by region.
-type Regions<'a> = BTreeMap<Option<&'a Id>, Vec<&'a StationCount>>;
+use crate::tree::{Regions, group_rows};
 
 /// Stations that are published as one row.
 struct Block<'a> {
     rows: Vec<&'a StationCount>,
     count: Count,
+}
+
+impl Block<'_> {
+    fn absorb(&mut self, other: Self) -> Result<(), Overflow> {
+        self.rows.extend(other.rows);
+        self.count.add(&other.count)
+    }
 }
 
 /// Merges rows that would reveal a vote with adjacent rows in the same constituency and region. Returns `None` if no row
@@ -39,14 +44,10 @@ pub fn merge(
     if merging == Merging::Off || (together.is_empty() && findings(contest, count, min_ballots)?.is_empty()) {
         return Ok(None);
     }
-    let mut constituencies: BTreeMap<&Id, Regions> = BTreeMap::new();
-    for row in &count.stations {
-        constituencies.entry(&row.constituency).or_default().entry(row.region.as_ref()).or_default().push(row);
-    }
     let mut names: BTreeSet<(&Id, String)> =
         count.stations.iter().map(|row| (&row.constituency, row.station.to_string())).collect();
     let (mut stations, mut merged) = (Vec::new(), Vec::new());
-    for (constituency, mut regions) in constituencies {
+    for (constituency, mut regions) in group_rows(count) {
         let options = option_ids(contest, constituency);
         let reveals_vote = |count: &Count| Ok(!told(count, &options, contest.votes_each, min_ballots)?.is_empty());
         if merging == Merging::AcrossRegions {
@@ -54,8 +55,8 @@ pub fn merge(
         }
         let mut blocks = Vec::new();
         for (region, rows) in regions {
-            let of_region = merge_blocks(initial_blocks(rows, together)?, reveals_vote)?;
-            blocks.extend(of_region.into_iter().map(|block| (region, block)));
+            let region_blocks = merge_blocks(initial_blocks(rows, together)?, reveals_vote)?;
+            blocks.extend(region_blocks.into_iter().map(|block| (region, block)));
         }
         for (region, block) in blocks {
             if let [only] = block.rows.as_slice() {
@@ -122,15 +123,12 @@ fn initial_blocks<'a>(rows: Vec<&'a StationCount>, together: &[Vec<Id>]) -> Resu
     let mut group_blocks: BTreeMap<usize, usize> = BTreeMap::new();
     for row in rows {
         let group = together.iter().position(|group| group.contains(&row.station));
-        if let Some(block) = group.and_then(|group| group_blocks.get(&group)).and_then(|index| blocks.get_mut(*index)) {
-            block.rows.push(row);
-            block.count.add(&row.count)?;
-            continue;
+        let block = Block { rows: vec![row], count: row.count.clone() };
+        let index = group.map_or(blocks.len(), |group| *group_blocks.entry(group).or_insert(blocks.len()));
+        match blocks.get_mut(index) {
+            Some(first) => first.absorb(block)?,
+            None => blocks.push(block),
         }
-        if let Some(group) = group {
-            group_blocks.insert(group, blocks.len());
-        }
-        blocks.push(Block { rows: vec![row], count: row.count.clone() });
     }
     Ok(blocks)
 }
@@ -143,21 +141,18 @@ fn merge_blocks(
     let mut last_reveals_vote = false;
     for next in units {
         match blocks.last_mut() {
-            Some(last) if last_reveals_vote => {
-                last.rows.extend(next.rows);
-                last.count.add(&next.count)?;
-            }
+            Some(last) if last_reveals_vote => last.absorb(next)?,
             _ => blocks.push(next),
         }
         last_reveals_vote = blocks.last().map_or(Ok(false), |last| reveals_vote(&last.count))?;
     }
-    while last_reveals_vote && blocks.len() > 1 {
-        let Some(small) = blocks.pop() else { break };
-        if let Some(last) = blocks.last_mut() {
-            last.rows.extend(small.rows);
-            last.count.add(&small.count)?;
-            last_reveals_vote = reveals_vote(&last.count)?;
-        }
+    while last_reveals_vote
+        && blocks.len() > 1
+        && let Some(small) = blocks.pop()
+        && let Some(last) = blocks.last_mut()
+    {
+        last.absorb(small)?;
+        last_reveals_vote = reveals_vote(&last.count)?;
     }
     Ok(blocks)
 }

@@ -100,8 +100,7 @@ fn match_contest(contest: &Contest, record: &Record) -> Option<PreviousContest> 
 /// Returns `true` if options from two elections are the same party or person: they have the same role and the same
 /// party, identifier or name.
 fn is_same_option(current: &BallotOption, earlier: &BallotOption) -> bool {
-    let same_party =
-        current.party.is_some() && current.party == earlier.party && current.party.as_ref() == Some(&current.id);
+    let same_party = current.party == earlier.party && current.party.as_ref() == Some(&current.id);
     current.role == earlier.role && (same_party || current.id == earlier.id || current.name == earlier.name)
 }
 

@@ -4,10 +4,13 @@
 //! A proof is created from a result but can be verified without it. Verification trusts only the root: every hash and
 //! sum on the path is recomputed from the figures in the proof.
 
+use std::collections::BTreeSet;
+use std::fmt;
+
 use serde::{Deserialize, Serialize};
 
 use base16ct::lower::encode_string as hexadecimal;
-use saylau_tally::count::{ContestCount, Count};
+use saylau_tally::count::Count;
 use saylau_tally::text::Id;
 
 use crate::digest;
@@ -15,7 +18,7 @@ use crate::error::Error;
 use crate::proof_form;
 use crate::record::Record;
 use crate::results_csv;
-use crate::tree::{self, ContestTree, Hash, Leaf, Level, Node, Part, Sibling, SumError};
+use crate::tree::{self, ContestTree, Hash, Leaf, Level, Node, Part, SumError};
 
 /// An inclusion proof.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -121,20 +124,11 @@ impl Subject {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
     /// A sibling on the left.
-    Left(Neighbour),
+    Left(Node),
     /// A sibling on the right.
-    Right(Neighbour),
+    Right(Node),
     /// The end of a level.
     Part(PartOf),
-}
-
-/// A sibling node on the path: a hash and the count that it commits to.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Neighbour {
-    /// The sums of the subtree.
-    pub count: Count,
-    /// The hash of the subtree.
-    pub hash: [u8; 32],
 }
 
 /// The levels of the tree, from lowest to highest.
@@ -258,8 +252,8 @@ pub enum At {
     End,
 }
 
-impl std::fmt::Display for At {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+impl fmt::Display for At {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Subject => f.write_str("the subject"),
             Self::Step(number) => write!(f, "step {number} of the path"),
@@ -328,7 +322,7 @@ impl Proof {
         if found != self.record_sha256 {
             return Err(Refusal::OtherRecord { stated: self.record_sha256.clone(), found });
         }
-        let sums = record.sums.iter().find(|sums| sums.contest == *contest);
+        let sums = record.contest_sums(contest);
         for (part, at, count) in &proved.parts {
             let constituency = self.subject.constituency();
             let recorded = match part {
@@ -380,10 +374,8 @@ impl<'a> PathWalker<'a> {
         let (contest, count) = (subject.contest(), subject.count());
         let (hash, completed) = match subject {
             Subject::Station { constituency, region, stations, .. } => {
-                let mut distinct: Vec<&Id> = stations.iter().collect();
-                distinct.sort_unstable();
-                distinct.dedup();
-                if distinct.len() != stations.len() || u64::try_from(stations.len()).ok() != Some(count.stations) {
+                let distinct: BTreeSet<&Id> = stations.iter().collect();
+                if distinct.len() != stations.len() || stations.len() as u64 != count.stations {
                     return Err(Refusal::Stations { counted: count.stations, named: stations.len() });
                 }
                 let leaf = Leaf { contest, constituency, region: region.as_ref(), stations, count };
@@ -413,13 +405,14 @@ impl<'a> PathWalker<'a> {
             return Err(Refusal::Order(at));
         }
         match step {
-            Step::Left(neighbour) => {
-                let left = sibling_node(neighbour, at)?;
-                self.node = Node::parent(&left, &self.node).map_err(|error| sum_refusal(error, at))?;
-            }
-            Step::Right(neighbour) => {
-                let right = sibling_node(neighbour, at)?;
-                self.node = Node::parent(&self.node, &right).map_err(|error| sum_refusal(error, at))?;
+            Step::Left(sibling) | Step::Right(sibling) => {
+                validate_count(&sibling.count, at)?;
+                let (left, right) =
+                    if let Step::Left(_) = step { (sibling, &self.node) } else { (&self.node, sibling) };
+                self.node = Node::parent(left, right).map_err(|error| match error {
+                    SumError::OptionCountMismatch => Refusal::Neighbour(at),
+                    SumError::TooLarge => Refusal::Number(at),
+                })?;
             }
             Step::Part(part) => {
                 let next = match self.completed {
@@ -465,20 +458,8 @@ fn validate_count(count: &Count, at: At) -> Result<(), Refusal> {
     if is_valid { Ok(()) } else { Err(Refusal::Number(at)) }
 }
 
-fn sibling_node(neighbour: &Neighbour, at: At) -> Result<Node, Refusal> {
-    validate_count(&neighbour.count, at)?;
-    Ok(Node { hash: neighbour.hash, count: neighbour.count.clone() })
-}
-
 fn parse_hash(text: &str, at: At) -> Result<Hash, Refusal> {
     digest::from_hex(text).ok_or_else(|| Refusal::Hash(at, text.to_owned()))
-}
-
-fn sum_refusal(error: SumError, at: At) -> Refusal {
-    match error {
-        SumError::OptionCountMismatch => Refusal::Neighbour(at),
-        SumError::TooLarge => Refusal::Number(at),
-    }
 }
 
 /// Creates an inclusion proof from a record and the contents of `record.json` and `results.csv`.
@@ -490,24 +471,21 @@ fn sum_refusal(error: SumError, at: At) -> Refusal {
 pub fn prove(record: &Record, record_bytes: &[u8], results_csv: &[u8], query: &Wanted) -> Result<Proof, Error> {
     let counts = results_csv::read(results_csv, record)
         .map_err(|reason| Error::Document { file: "proof.json", reason: format!("results.csv, {reason}") })?;
-    let mut found = Vec::new();
-    for (contest, count) in record.election.contests.iter().zip(&counts) {
-        if query.contest.as_ref().is_none_or(|id| *id == contest.id) {
-            let tree = ContestTree::new(&record.election.id, contest, count, &record.secrecy.merged);
-            found.extend(find_locations(&tree, query).into_iter().map(|location| (count, contest, location)));
-        }
-    }
-    let (count, contest, location) = match found.as_slice() {
+    let contests = record.election.contests.iter().zip(&counts);
+    let trees: Vec<_> = contests
+        .filter(|(contest, _)| query.contest.as_ref().is_none_or(|id| *id == contest.id))
+        .map(|(contest, count)| ContestTree::new(&record.election.id, contest, count, &record.secrecy.merged))
+        .collect();
+    let found: Vec<_> = trees.iter().flat_map(|tree| find_locations(tree, query)).collect();
+    let location = match found.as_slice() {
         [] => return Err(Error::NothingToProve { wanted: query.to_string() }),
         [only] => only,
         several => {
-            let list = several.iter().map(|(_, contest, location)| format!("contest `{}`, {location}", contest.id));
-            return Err(Error::SeveralToProve { wanted: query.to_string(), list: list.collect::<Vec<_>>().join("; ") });
+            let list: Vec<_> = several.iter().map(Location::describe).collect();
+            return Err(Error::SeveralToProve { wanted: query.to_string(), list: list.join("; ") });
         }
     };
-    let count: &ContestCount = count;
-    let tree = ContestTree::new(&record.election.id, contest, count, &record.secrecy.merged);
-    let proof = build_proof(&tree, location, digest::sha256(record_bytes))?;
+    let proof = build_proof(location, digest::sha256(record_bytes))?;
     // Verify the new proof, so that an inconsistent result never yields one.
     proof
         .holds_for_record(record, record_bytes)
@@ -516,21 +494,21 @@ pub fn prove(record: &Record, record_bytes: &[u8], results_csv: &[u8], query: &W
 }
 
 /// A node in the tree, identified by the indices of its constituency, region and row.
-struct Location {
+struct Location<'t> {
+    tree: &'t ContestTree<'t>,
     constituency: usize,
     region: Option<usize>,
     row: Option<usize>,
-    description: String,
 }
 
-impl std::fmt::Display for Location {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        f.write_str(&self.description)
+impl Location<'_> {
+    fn describe(&self) -> String {
+        format!("contest `{}`, constituency `{}`", self.tree.contest.id, self.tree.constituencies[self.constituency].0)
     }
 }
 
-impl std::fmt::Display for Wanted {
-    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+impl fmt::Display for Wanted {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let names = [
             ("contest", &self.contest),
             ("constituency", &self.constituency),
@@ -542,66 +520,50 @@ impl std::fmt::Display for Wanted {
     }
 }
 
-fn find_locations(tree: &ContestTree, query: &Wanted) -> Vec<Location> {
+fn find_locations<'t>(tree: &'t ContestTree<'t>, query: &Wanted) -> Vec<Location<'t>> {
     let mut locations = Vec::new();
-    for (constituency_index, (constituency, regions)) in tree.constituencies.iter().enumerate() {
-        if query.constituency.as_ref().is_some_and(|id| id != *constituency) {
+    for (constituency, (id, regions)) in tree.constituencies.iter().enumerate() {
+        if query.constituency.as_ref().is_some_and(|wanted| wanted != *id) {
             continue;
         }
-        let description = format!("constituency `{constituency}`");
         if query.station.is_none() && query.region.is_none() {
-            locations.push(Location { constituency: constituency_index, region: None, row: None, description });
+            locations.push(Location { tree, constituency, region: None, row: None });
             continue;
         }
-        for (region_index, (region, rows)) in regions.iter().enumerate() {
+        for (index, (region, rows)) in regions.iter().enumerate() {
             if query.region.as_ref().is_some_and(|id| Some(id) != *region) {
                 continue;
             }
-            let location = |row, description| Location {
-                constituency: constituency_index,
-                region: Some(region_index),
-                row,
-                description,
-            };
-            match &query.station {
-                None => locations.push(location(None, description.clone())),
-                Some(station) => {
-                    let contains_station = |row: &usize| tree.row_stations(rows[*row]).contains(station);
-                    let found = (0..rows.len()).find(contains_station);
-                    locations.extend(found.map(|row| location(Some(row), description.clone())));
-                }
+            let row = query
+                .station
+                .as_ref()
+                .and_then(|station| rows.iter().position(|row| tree.row_stations(row).contains(station)));
+            if row.is_some() || query.station.is_none() {
+                locations.push(Location { tree, constituency, region: Some(index), row });
             }
         }
     }
     locations
 }
 
-fn build_proof(tree: &ContestTree, location: &Location, record_sha256: String) -> Result<Proof, Error> {
-    let (constituency, regions) = &tree.constituencies[location.constituency];
-    let contest = tree.contest.id.clone();
-    let mut path = Vec::new();
-    let mut subject = None;
-    if let Some((index, (region, rows))) = location.region.and_then(|index| Some((index, regions.iter().nth(index)?))) {
-        let (top, steps) = root_and_path(tree, tree.leaves(rows), location.row)?;
-        let (id, region) = ((*constituency).clone(), (*region).cloned());
-        subject = Some(if let Some(row) = location.row {
-            let (count, stations) = (rows[row].count.clone(), tree.row_stations(rows[row]).to_vec());
-            path.extend(steps);
-            path.push(Step::Part(PartOf::Region));
-            Subject::Station { contest: contest.clone(), constituency: id, region, stations, count }
-        } else {
-            let (sha256, count) = (hexadecimal(&top.hash), top.count);
-            Subject::Region { contest: contest.clone(), constituency: id, region, sha256, count }
-        });
-        path.extend(root_and_path(tree, tree.region_nodes(constituency, regions)?, Some(index))?.1);
+fn build_proof(location: &Location, record_sha256: String) -> Result<Proof, Error> {
+    let tree = location.tree;
+    let (id, regions) = &tree.constituencies[location.constituency];
+    let (contest, constituency) = (tree.contest.id.clone(), (*id).clone());
+    let (top, mut path) = root_and_path(tree, tree.region_nodes(id, regions)?, location.region)?;
+    let subject = if let Some((region, rows)) = location.region.and_then(|index| regions.iter().nth(index)) {
         path.push(Step::Part(PartOf::Constituency));
-    }
-    let subject = if let Some(subject) = subject {
-        subject
+        let (top, steps) = root_and_path(tree, tree.leaves(rows), location.row)?;
+        let region = region.cloned();
+        if let Some(row) = location.row {
+            path = [steps, vec![Step::Part(PartOf::Region)], path].concat();
+            let (count, stations) = (rows[row].count.clone(), tree.row_stations(rows[row]).to_vec());
+            Subject::Station { contest, constituency, region, stations, count }
+        } else {
+            Subject::Region { contest, constituency, region, sha256: hexadecimal(&top.hash), count: top.count }
+        }
     } else {
-        let (top, _) = root_and_path(tree, tree.region_nodes(constituency, regions)?, None)?;
-        let (sha256, count) = (hexadecimal(&top.hash), top.count);
-        Subject::Constituency { contest, constituency: (*constituency).clone(), sha256, count }
+        Subject::Constituency { contest, constituency, sha256: hexadecimal(&top.hash), count: top.count }
     };
     let (nation, steps) = root_and_path(tree, tree.constituency_nodes()?, Some(location.constituency))?;
     let root = tree.part(Level::Nation { election: tree.election }, Some(nation));
@@ -619,11 +581,5 @@ fn build_proof(tree: &ContestTree, location: &Location, record_sha256: String) -
 
 /// Builds a tree from `nodes` and returns its root and the path from the node at `index`.
 fn root_and_path(tree: &ContestTree, nodes: Vec<Node>, index: Option<usize>) -> Result<(Node, Vec<Step>), Error> {
-    let (root, siblings) = tree.tree(nodes, index)?.ok_or_else(|| Error::NothingToProve { wanted: String::new() })?;
-    let neighbour = |Node { hash, count }| Neighbour { count, hash };
-    let steps = siblings.into_iter().map(|sibling| match sibling {
-        Sibling::Left(left) => Step::Left(neighbour(left)),
-        Sibling::Right(right) => Step::Right(neighbour(right)),
-    });
-    Ok((root, steps.collect()))
+    tree.tree(nodes, index)?.ok_or_else(|| Error::NothingToProve { wanted: String::new() })
 }

@@ -9,14 +9,14 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
 use crate::base64;
-use saylau_tally::count::Accounts;
-use saylau_tally::count::{Account, Count, Figure};
+use saylau_tally::count::{Account, Accounts, Count, Figure};
 use saylau_tally::text::Id;
 
 use crate::canonical;
 use crate::difference::Difference;
 use crate::error::Error;
-use crate::proof::{At, Neighbour, PartOf, Proof, Refusal, Step, Subject};
+use crate::proof::{At, PartOf, Proof, Refusal, Step, Subject};
+use crate::tree::Node;
 
 /// The format identifier of a proof.
 const FORMAT: &str = "saylau-proof-2";
@@ -30,7 +30,7 @@ const PARTIAL: u8 = 2;
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Form {
-    pub format: String,
+    format: String,
     record_sha256: String,
     root: String,
     election: Id,
@@ -83,7 +83,7 @@ impl Form {
     fn from_proof(proof: &Proof) -> Self {
         let subject = &proof.subject.count().accounts;
         let counts = proof.path.iter().filter_map(|step| match step {
-            Step::Left(neighbour) | Step::Right(neighbour) => Some(&neighbour.count),
+            Step::Left(sibling) | Step::Right(sibling) => Some(&sibling.count),
             Step::Part(_) => None,
         });
         let extra = counts.flat_map(|count| count.accounts.keys()).filter(|account| !subject.contains_key(account));
@@ -113,13 +113,13 @@ impl Form {
             return Err(Refusal::Levels { expected: levels.len(), found: self.path.len() });
         }
         let mut path = Vec::new();
-        for (part, neighbours) in levels.iter().zip(&self.path) {
+        for (part, siblings) in levels.iter().zip(&self.path) {
             // Votes for different ballot papers are not added up above constituency level.
             let without_votes = *part == PartOf::Nation && !self.same_paper;
             let votes = if without_votes { 0 } else { self.subject.count().votes.len() };
-            for neighbour in neighbours {
+            for sibling in siblings {
                 let at = At::Step(path.len() + 1);
-                path.push(unpack_sibling(neighbour, votes, &accounts, at)?);
+                path.push(unpack_sibling(sibling, votes, &accounts, at)?);
             }
             path.push(Step::Part(*part));
         }
@@ -142,23 +142,23 @@ fn sort_by_name(accounts: impl Iterator<Item = Account>) -> Vec<Account> {
 /// Packs the siblings on `path`, grouped by level.
 fn pack_path(path: &[Step], accounts: &[Account]) -> Vec<Vec<String>> {
     let levels = path.split_inclusive(|step| matches!(step, Step::Part(_)));
-    let neighbours = |level: &[Step]| {
+    let siblings = |level: &[Step]| {
         let texts = level.iter().filter_map(|step| match step {
-            Step::Left(neighbour) => Some(pack_sibling(neighbour, 0, accounts)),
-            Step::Right(neighbour) => Some(pack_sibling(neighbour, RIGHT, accounts)),
+            Step::Left(sibling) => Some(pack_sibling(sibling, 0, accounts)),
+            Step::Right(sibling) => Some(pack_sibling(sibling, RIGHT, accounts)),
             Step::Part(_) => None,
         });
         texts.collect()
     };
-    levels.map(neighbours).collect()
+    levels.map(siblings).collect()
 }
 
-fn pack_sibling(neighbour: &Neighbour, side: u8, accounts: &[Account]) -> String {
-    let count = &neighbour.count;
+fn pack_sibling(sibling: &Node, side: u8, accounts: &[Account]) -> String {
+    let count = &sibling.count;
     let figure = |account| count.accounts.get(account).copied().unwrap_or_default();
     let is_partial = accounts.iter().any(|account| figure(account).stations != count.stations);
     let mut bytes = vec![side | if is_partial { PARTIAL } else { 0 }];
-    bytes.extend_from_slice(&neighbour.hash);
+    bytes.extend_from_slice(&sibling.hash);
     write_leb128(count.stations, &mut bytes);
     count.votes.iter().for_each(|votes| write_leb128(*votes, &mut bytes));
     for account in accounts {
@@ -193,8 +193,8 @@ fn unpack_sibling(text: &str, votes: usize, accounts: &[Account], at: At) -> Res
     if !rest.is_empty() {
         return Err(malformed());
     }
-    let neighbour = Neighbour { hash: *hash, count: Count { stations, votes, accounts: figures } };
-    Ok(if flags & RIGHT == 0 { Step::Left(neighbour) } else { Step::Right(neighbour) })
+    let sibling = Node { hash: *hash, count: Count { stations, votes, accounts: figures } };
+    Ok(if flags & RIGHT == 0 { Step::Left(sibling) } else { Step::Right(sibling) })
 }
 
 /// Appends `number` as unsigned LEB128.
@@ -241,16 +241,16 @@ pub(crate) mod figures {
     #[derive(Serialize, Deserialize)]
     #[serde(untagged)]
     enum Written {
-        ByAll(u64),
-        Partly([u64; 2]),
+        Complete(u64),
+        Partial([u64; 2]),
     }
 
     pub(crate) fn serialize<S: Serializer>(count: &Count, serializer: S) -> Result<S::Ok, S::Error> {
         let written = |figure: &Figure| {
             if figure.stations == count.stations {
-                Written::ByAll(figure.sum)
+                Written::Complete(figure.sum)
             } else {
-                Written::Partly([figure.sum, figure.stations])
+                Written::Partial([figure.sum, figure.stations])
             }
         };
         let accounts = count.accounts.iter().map(|(account, figure)| (*account, written(figure))).collect();
@@ -262,9 +262,9 @@ pub(crate) mod figures {
         let mut figures = Accounts::new();
         for (account, written) in accounts {
             let (sum, stations) = match written {
-                Written::ByAll(sum) => (sum, stations),
-                Written::Partly([_, 0]) => return Err(D::Error::custom("an account that no station reported")),
-                Written::Partly([sum, stations]) => (sum, stations),
+                Written::Complete(sum) => (sum, stations),
+                Written::Partial([_, 0]) => return Err(D::Error::custom("an account that no station reported")),
+                Written::Partial([sum, stations]) => (sum, stations),
             };
             figures.insert(account, Figure { sum, stations });
         }
@@ -297,13 +297,13 @@ mod tests {
         let figures =
             [(Account::Invalid, Figure { sum: 300, stations: 2 }), (Account::OnList, Figure { sum: 0, stations: 1 })];
         let count = Count { stations: 2, votes: vec![1, 128], accounts: figures.into_iter().collect() };
-        let neighbour = Neighbour { hash: [7; 32], count };
-        let text = pack_sibling(&neighbour, RIGHT, &accounts);
+        let sibling = Node { hash: [7; 32], count };
+        let text = pack_sibling(&sibling, RIGHT, &accounts);
         let mut bytes = vec![3_u8];
         bytes.extend([7; 32]);
         bytes.extend([2, 1, 0x80, 1, 0, 0, 2, 0xac, 2, 1, 0]);
         assert_eq!(base64::decode_url_safe(&text).unwrap(), bytes);
-        assert_eq!(unpack_sibling(&text, 2, &accounts, At::Step(1)), Ok(Step::Right(neighbour)));
+        assert_eq!(unpack_sibling(&text, 2, &accounts, At::Step(1)), Ok(Step::Right(sibling)));
         for (votes, accounts) in [(1, &accounts[..]), (3, &accounts), (2, &accounts[1..])] {
             assert_eq!(unpack_sibling(&text, votes, accounts, At::Step(1)), Err(Refusal::Neighbour(At::Step(1))));
         }

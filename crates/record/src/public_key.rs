@@ -1,7 +1,7 @@
 //! OpenSSH public keys of commission members.
 //!
 //! `ssh-key` decodes and encodes the keys. This module restricts them to the four types that a record allows, and
-//! rejects weak Ed25519 keys. Signing and verification are in `saylau-record`.
+//! rejects weak Ed25519 keys. Signing and verification are in `sshsig`.
 
 use ssh_key::encoding::{Decode, Decoder};
 use ssh_key::public::KeyData;
@@ -128,11 +128,6 @@ impl PublicKey {
     /// Formats the key as OpenSSH does, without a comment.
     pub fn line(&self) -> String {
         format!("{} {}", self.type_name, base64::encode(&self.wire))
-    }
-
-    /// Returns the OpenSSH name of the key type.
-    pub fn type_name(&self) -> &'static str {
-        self.type_name
     }
 
     /// Returns the key's curve.

@@ -5,8 +5,7 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use crate::error::Error;
-use crate::staging::write_file;
-use crate::staging::{Staging, hold, open_for_sync, parent, sync_entries};
+use crate::staging::{Staging, failed, hold, open_for_sync, parent, sync_entries, write_file};
 use crate::windows::{rename, retry_if_in_use, sync_file_entry};
 
 /// Writes a group of files. Existing files are kept until all new contents have been flushed to disk.
@@ -19,22 +18,22 @@ use crate::windows::{rename, retry_if_in_use, sync_file_entry};
 /// Returns [`Error::Write`] if a path is a folder or a read-only file, if another process keeps the folder locked, or
 /// if an I/O operation fails.
 pub fn put_files(files: &[(&Path, &[u8])]) -> Result<(), Error> {
-    let failed = |path: &Path, source| Error::Write { path: path.to_owned(), source };
     let mut staged = Vec::new();
     for (path, bytes) in files {
-        let Some(target) = resolve_regular_file(path).map_err(|source| failed(path, source))? else {
-            fs::write(path, bytes).map_err(|source| failed(path, source))?;
+        let failed = |source| failed(path, source);
+        let Some(target) = resolve_regular_file(path).map_err(failed)? else {
+            fs::write(path, bytes).map_err(failed)?;
             continue;
         };
         let staging = Staging::of(&target)?;
         let temporary = staging.join("file");
-        write_file(&temporary, bytes).map_err(|source| failed(path, source))?;
+        write_file(&temporary, bytes).map_err(failed)?;
         if let Ok(existing) = fs::metadata(&target) {
             if existing.permissions().readonly() {
                 let reason = "the existing file is write-protected";
-                return Err(failed(path, io::Error::new(io::ErrorKind::PermissionDenied, reason)));
+                return Err(failed(io::Error::new(io::ErrorKind::PermissionDenied, reason)));
             }
-            fs::set_permissions(&temporary, existing.permissions()).map_err(|source| failed(path, source))?;
+            fs::set_permissions(&temporary, existing.permissions()).map_err(failed)?;
         }
         staged.push((staging, temporary, target));
     }
@@ -55,9 +54,8 @@ pub fn put_files(files: &[(&Path, &[u8])]) -> Result<(), Error> {
         }
     }
     for ((_staging, temporary, target), folder) in staged.into_iter().zip(folders) {
-        rename(&temporary, &target).map_err(|source| failed(&target, source))?;
-        folder
-            .map_or_else(|| sync_file_entry(&target), |folder| sync_entries(&folder))
+        rename(&temporary, &target)
+            .and_then(|()| folder.map_or_else(|| sync_file_entry(&target), |folder| sync_entries(&folder)))
             .map_err(|source| failed(&target, source))?;
     }
     Ok(())

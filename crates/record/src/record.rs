@@ -288,9 +288,13 @@ impl Record {
         self.findings.listed.iter().map(|listed| &listed.finding).filter(move |finding| finding.code == code)
     }
 
+    pub(crate) fn contest_sums(&self, contest: &Id) -> Option<&ContestSums> {
+        self.sums.iter().find(|sums| sums.contest == *contest)
+    }
+
     /// Returns the sums of a constituency, or `None` if none of its stations has been counted.
     pub fn count_of(&self, contest: &Id, constituency: &Id) -> Option<&Count> {
-        self.sums.iter().find(|sums| &sums.contest == contest)?.constituencies.get(constituency)
+        self.contest_sums(contest)?.constituencies.get(constituency)
     }
 
     /// Returns `true` if the result is hypothetical, because it applies an edition of the law that was not in force on

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use csv::{Terminator, WriterBuilder};
+use csv::Writer;
 
 use saylau_tally::finding::SetAside;
 
@@ -21,7 +21,7 @@ pub fn write(set_aside: &[SetAside]) -> Result<Vec<u8>, Error> {
     let csv_error = |error: &dyn std::fmt::Display| Error::Document { file: "rejected.csv", reason: error.to_string() };
     let mut rows: Vec<_> = set_aside.iter().collect();
     rows.sort();
-    let mut writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(Vec::new());
+    let mut writer = Writer::from_writer(Vec::new());
     writer.write_record(HEADER).map_err(|error| csv_error(&error))?;
     for row in rows {
         let line = row.place.line.to_string();

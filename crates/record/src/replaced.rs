@@ -12,6 +12,7 @@ use saylau_tally::outcome::Outcome;
 use saylau_tally::replacement::{Comparison, EarlierResults, Figures, Totals};
 use saylau_tally::text::Id;
 
+use crate::completion::determination;
 use crate::record::Record;
 use crate::secrecy::MergedRow;
 
@@ -72,12 +73,7 @@ pub fn outcomes(record: &Record) -> Vec<ChangedOutcome> {
 
 /// Returns the outcome that `results` have in the contest and constituency of `earlier`.
 pub fn outcome_in<'r>(results: &'r [ContestResult], earlier: &ChangedOutcome) -> Option<&'r Outcome> {
-    let result = results.iter().find(|result| result.contest == earlier.contest)?;
-    result
-        .determinations
-        .iter()
-        .find(|determination| determination.constituency == earlier.constituency)
-        .map(|determination| &determination.outcome)
+    Some(&determination(results, &earlier.contest, &earlier.constituency)?.outcome)
 }
 
 /// Returns the totals of every constituency of `election` in the `replaced` record, if that record is available.

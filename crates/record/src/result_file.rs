@@ -24,7 +24,7 @@ pub fn result_file(path: &Path) -> Result<Vec<u8>, Error> {
         }
         let mut bytes = Vec::new();
         File::open(path)?.take(MAX_BYTES + 1).read_to_end(&mut bytes)?;
-        if u64::try_from(bytes.len()).is_ok_and(|length| length <= MAX_BYTES) {
+        if bytes.len() as u64 <= MAX_BYTES {
             return Ok(bytes);
         }
         Err(io::Error::new(io::ErrorKind::InvalidData, format!("it is larger than {MAX_BYTES} bytes")))

@@ -11,8 +11,7 @@ use std::path::Path;
 use crate::public_key::{KeyError, PublicKey};
 use saylau_i18n::message::{Message, msg};
 use saylau_tally::commission::{Commission, Member};
-use saylau_tally::text::Id;
-use saylau_tally::text::is_of_file_manager;
+use saylau_tally::text::{Id, is_of_file_manager};
 
 use crate::difference::{Difference, difference};
 use crate::digest;
@@ -151,22 +150,17 @@ impl Signatures {
 impl Wrong {
     /// Returns the expected and actual descriptions of the file `name`.
     pub fn in_words(&self, name: &str) -> (Message, Message) {
-        let of = match FileKind::from_name(name) {
-            FileKind::Opinion | FileKind::OpinionSignature(_) => msg!("noun-this-opinion"),
-            FileKind::RecordSignature | FileKind::Unknown => msg!("noun-this-record"),
+        let (of, wanted) = match FileKind::from_name(name) {
+            FileKind::Opinion | FileKind::OpinionSignature(_) => (msg!("noun-this-opinion"), sshsig::DISSENT),
+            FileKind::RecordSignature | FileKind::Unknown => (msg!("noun-this-record"), sshsig::RECORD),
         };
-        let (expected, found) = match self {
+        match self {
             Self::Flawed(Flaw::Form(found)) => (msg!("expected-signature-of", of), found.clone()),
             Self::Flawed(Flaw::Key(KeyError::Type(key))) => {
                 (msg!("expected-signature-algorithm", of), msg!("found-key-type", key))
             }
             Self::Flawed(Flaw::Key(key)) => (msg!("expected-signature-of", of), msg!("found-non-key", key)),
             Self::Flawed(Flaw::Namespace(namespace)) => {
-                let wanted = if matches!(FileKind::from_name(name), FileKind::Opinion | FileKind::OpinionSignature(_)) {
-                    sshsig::DISSENT
-                } else {
-                    sshsig::RECORD
-                };
                 (msg!("expected-namespace", wanted), msg!("found-namespace", namespace))
             }
             Self::Flawed(Flaw::Other) => (msg!("expected-signature-of", of), msg!("found-wrong-signature")),
@@ -175,8 +169,7 @@ impl Wrong {
             Self::NoText => (msg!("expected-utf8-opinion"), msg!("found-binary-data")),
             Self::OtherRecord => (msg!("expected-opinion-digest"), msg!("found-opinion-without-digest")),
             Self::Strange => (msg!("noun-nothing"), msg!("found-non-signature")),
-        };
-        (expected, found)
+        }
     }
 }
 
@@ -250,7 +243,7 @@ pub fn read_file(path: &Path) -> Result<Option<Vec<u8>>, Error> {
     let file = fs::File::open(path).map_err(unreadable)?;
     let mut bytes = Vec::new();
     file.take(MAX_FILE_SIZE + 1).read_to_end(&mut bytes).map_err(unreadable)?;
-    Ok(u64::try_from(bytes.len()).is_ok_and(|length| length <= MAX_FILE_SIZE).then_some(bytes))
+    Ok((bytes.len() as u64 <= MAX_FILE_SIZE).then_some(bytes))
 }
 
 /// The kind of a file, according to its name.

@@ -1,11 +1,9 @@
 //! Validates a commission's keys and maps keys to members.
 
-use crate::base64;
 use crate::public_key::{Curve, KeyError, PublicKey};
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::commission::{Commission, Member};
 use saylau_tally::text::{Text, is_control};
-use sha2::{Digest, Sha256};
 
 use crate::canonical;
 use crate::difference::{Difference, difference};
@@ -66,7 +64,7 @@ pub fn commission_sha256(commission: &Commission) -> Result<String, Error> {
 
 /// Returns the fingerprint of a key, as printed by `ssh-keygen -l`.
 pub fn fingerprint(key: &PublicKey) -> String {
-    format!("SHA256:{}", base64::encode(&Sha256::digest(key.to_wire())).trim_end_matches('='))
+    format!("SHA256:{}", digest::sha256_base64(&key.to_wire()).trim_end_matches('='))
 }
 
 /// Returns the fingerprint of a member's key, or `None` if the member has no usable key.
@@ -79,12 +77,12 @@ pub fn misfit(commission: &Commission) -> Option<Difference> {
     let invalid = |at: &str, expected: Message, found: Message| {
         Some(difference("record.json", format!("commission.{at}"), expected, found))
     };
-    let names = commission.members.iter().map(|member| &member.name).chain([&commission.name]);
+    let mut names = commission.members.iter().map(|member| &member.name).chain([&commission.name]);
     let is_invalid = |text: &Text| {
         let texts = [&text.kk, &text.ru, &text.en];
         text.is_empty() || texts.into_iter().flatten().any(|text| text.contains(is_control))
     };
-    if names.into_iter().any(is_invalid) {
+    if names.any(is_invalid) {
         return invalid("name", msg!("expected-printable-names"), msg!("found-none-or-other"));
     }
     let mut keys: Vec<PublicKey> = Vec::new();
@@ -98,21 +96,19 @@ pub fn misfit(commission: &Commission) -> Option<Difference> {
             return invalid(&at("id"), msg!("expected-unique-members"), id.to_message());
         }
         let Some(line) = &member.key else { continue };
-        match PublicKey::read(line) {
-            Ok(key) if key.line() != *line => {
-                return invalid(&at("key"), msg!("expected-bare-key"), line.to_message());
+        let expected = match PublicKey::read(line) {
+            Ok(key) if key.line() != *line => msg!("expected-bare-key"),
+            Ok(key) if keys.iter().any(|other| other.is_of_the_same_holder(&key)) => msg!("expected-unique-keys"),
+            Ok(key) => {
+                keys.push(key);
+                continue;
             }
-            Ok(key) if keys.iter().any(|other| other.is_of_the_same_holder(&key)) => {
-                return invalid(&at("key"), msg!("expected-unique-keys"), line.to_message());
-            }
-            Ok(key) => keys.push(key),
-            Err(KeyError::Weak) => {
-                return invalid(&at("key"), msg!("expected-strong-key"), line.to_message());
-            }
-            Err(_) => return invalid(&at("key"), msg!("expected-signing-key"), line.to_message()),
-        }
+            Err(KeyError::Weak) => msg!("expected-strong-key"),
+            Err(_) => msg!("expected-signing-key"),
+        };
+        return invalid(&at("key"), expected, line.to_message());
     }
-    let all = u64::try_from(commission.members.len()).unwrap_or(u64::MAX);
+    let all = commission.members.len() as u64;
     let majority = Commission::majority(all);
     if !(majority..=all).contains(&commission.must_sign) {
         let expected = msg!("expected-majority", majority, all);

@@ -37,7 +37,7 @@ impl Staging {
         // The target may be a path such as `.`, or a symlink to another file system.
         let target = &fs::canonicalize(target).unwrap_or_else(|_| target.to_owned());
         let parent = parent(target);
-        let failed = |source| Error::Write { path: target.to_owned(), source };
+        let failed = |source| failed(target, source);
         fs::metadata(parent).map_err(failed)?;
         remove_stale_folders(parent);
         loop {

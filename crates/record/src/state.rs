@@ -101,7 +101,7 @@ impl Record {
 
     /// Like [`progress`](Self::progress), but also reports missing stations if the record is not provisional.
     pub fn missing(&self, contest: &Id) -> Option<Progress> {
-        let sums = self.sums.iter().find(|sums| sums.contest == *contest)?;
+        let sums = self.contest_sums(contest)?;
         let expected = self.expected.iter().find(|expected| expected.contest == *contest);
         let rows = sums.constituencies.values().fold(0_u64, |sum, count| sum.saturating_add(count.stations));
         let counted = expected.and_then(|expected| expected.reported).unwrap_or(rows);
@@ -129,13 +129,11 @@ impl Record {
         if self.election.contest(contest).is_some_and(is_single_count) {
             return Some(overall);
         }
-        let sums = self.sums.iter().find(|sums| sums.contest == *contest)?;
-        let counted = sums.constituencies.get(constituency).map_or(0, |count| count.stations);
+        let counted = self.count_of(contest, constituency).map_or(0, |count| count.stations);
         let unreported =
             (counted == 0 && !self.is_annulled(contest, constituency)).then_some(Progress { counted, stations: None });
         let expected = self.expected.iter().find(|expected| expected.contest == *contest);
         let Some(expected) = expected else { return unreported };
-        let to_u64 = |stations: usize| u64::try_from(stations).unwrap_or(u64::MAX);
         // Missing stations are sorted by constituency, with `None` first.
         let boundary = |inclusive: bool| {
             expected.missing.partition_point(|missing| match missing.constituency.as_ref() {
@@ -143,7 +141,7 @@ impl Record {
                 None => true,
             })
         };
-        let (missing_here, listed) = (to_u64(boundary(true) - boundary(false)), to_u64(expected.missing.len()));
+        let (missing_here, listed) = ((boundary(true) - boundary(false)) as u64, expected.missing.len() as u64);
         let all_listed = expected.missing.first().is_none_or(|missing| missing.constituency.is_some())
             && expected.regions.is_empty()
             && expected.stations.is_none_or(|stations| stations <= overall.counted.saturating_add(listed));

@@ -19,6 +19,7 @@ use saylau_tally::text::Id;
 
 use crate::canonical::{MAX_SAFE_INTEGER, put_number, put_string};
 use crate::error::Error;
+use crate::proof::Step;
 use crate::secrecy::MergedRow;
 
 /// The root of a contest's tree, as stored in the record.
@@ -55,9 +56,11 @@ const MIN_PARALLEL_LEN: usize = 64;
 
 /// A node with the count it commits to.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Node {
-    pub(crate) hash: Hash,
-    pub(crate) count: Count,
+pub struct Node {
+    /// The hash of the subtree.
+    pub hash: Hash,
+    /// The sums of the subtree.
+    pub count: Count,
 }
 
 /// An error from adding two counts.
@@ -200,30 +203,25 @@ impl<'b> HashInput<'b> {
     }
 
     #[inline]
-    fn write_quoted(&mut self, plain: &str) -> &mut Self {
+    fn write_quoted(&mut self, plain: &str) {
         self.bytes.push(b'"');
         self.bytes.extend_from_slice(plain.as_bytes());
         self.bytes.push(b'"');
-        self
     }
 
-    fn write_id(&mut self, id: &Id) -> &mut Self {
+    fn write_id(&mut self, id: &Id) {
         put_string(id.as_str(), self.bytes);
-        self
     }
 
-    fn write_ids(&mut self, ids: &[Id]) -> &mut Self {
-        let mut separator = b'[';
-        for id in ids {
-            self.bytes.push(separator);
+    fn write_ids(&mut self, ids: &[Id]) {
+        self.bytes.push(b'[');
+        for (index, id) in ids.iter().enumerate() {
+            if index > 0 {
+                self.bytes.push(b',');
+            }
             self.write_id(id);
-            separator = b',';
-        }
-        if ids.is_empty() {
-            self.bytes.push(separator);
         }
         self.bytes.push(b']');
-        self
     }
 
     fn write_child(&mut self, node: &Node) {
@@ -241,7 +239,7 @@ impl<'b> HashInput<'b> {
 
     /// Writes a count as [`canonical`](crate::canonical) JSON. Bypasses serde for speed, since a national tree has tens
     /// of thousands of counts.
-    fn write_count(&mut self, count: &Count) -> &mut Self {
+    fn write_count(&mut self, count: &Count) {
         self.bytes.extend_from_slice(b"{\"accounts\":{");
         let accounts =
             ACCOUNT_PREFIXES.iter().filter_map(|(account, prefix)| Some((prefix, count.accounts.get(account)?)));
@@ -265,7 +263,6 @@ impl<'b> HashInput<'b> {
             self.write_number(*votes);
         }
         self.bytes.extend_from_slice(b"]}");
-        self
     }
 
     fn write_number(&mut self, number: u64) {
@@ -278,13 +275,6 @@ impl<'b> HashInput<'b> {
     }
 }
 
-/// A sibling on the path to the root.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) enum Sibling {
-    Left(Node),
-    Right(Node),
-}
-
 /// Builds an RFC 6962 tree and returns its root and the siblings on the path from the node at index `target`. Returns
 /// `None` if `nodes` is empty.
 ///
@@ -293,14 +283,14 @@ pub(crate) enum Sibling {
 pub(crate) fn build_tree(
     mut nodes: Vec<Node>,
     mut target: Option<usize>,
-) -> Result<Option<(Node, Vec<Sibling>)>, SumError> {
+) -> Result<Option<(Node, Vec<Step>)>, SumError> {
     let mut siblings = Vec::new();
     while nodes.len() > 1 {
         if let Some(index) = &mut target {
             if *index % 2 == 1 {
-                siblings.push(Sibling::Left(nodes[*index - 1].clone()));
+                siblings.push(Step::Left(nodes[*index - 1].clone()));
             } else if let Some(right) = nodes.get(*index + 1) {
-                siblings.push(Sibling::Right(right.clone()));
+                siblings.push(Step::Right(right.clone()));
             }
             *index /= 2;
         }
@@ -324,7 +314,16 @@ pub(crate) struct ContestTree<'a> {
 }
 
 /// The rows of a constituency by region. Rows without a region come first.
-type Regions<'a> = BTreeMap<Option<&'a Id>, Vec<&'a StationCount>>;
+pub(crate) type Regions<'a> = BTreeMap<Option<&'a Id>, Vec<&'a StationCount>>;
+
+/// Groups the rows of a contest by constituency and region.
+pub(crate) fn group_rows(count: &ContestCount) -> BTreeMap<&Id, Regions<'_>> {
+    let mut constituencies: BTreeMap<&Id, Regions> = BTreeMap::new();
+    for row in &count.stations {
+        constituencies.entry(&row.constituency).or_default().entry(row.region.as_ref()).or_default().push(row);
+    }
+    constituencies
+}
 
 impl<'a> ContestTree<'a> {
     /// Groups the rows of `count` for building the contest's tree.
@@ -334,11 +333,7 @@ impl<'a> ContestTree<'a> {
         count: &'a ContestCount,
         merged: &'a [MergedRow],
     ) -> Self {
-        let mut rows: BTreeMap<&Id, Regions> = BTreeMap::new();
-        for station in &count.stations {
-            let regions = rows.entry(&station.constituency).or_default();
-            regions.entry(station.region.as_ref()).or_default().push(station);
-        }
+        let mut rows = group_rows(count);
         let constituencies = contest.constituencies.iter();
         let constituencies = constituencies
             .filter_map(|constituency| Some((&constituency.id, rows.remove(&constituency.id)?)))
@@ -350,7 +345,7 @@ impl<'a> ContestTree<'a> {
 
     /// Returns `true` if all constituencies have the same ballot paper, so that their votes can be added up.
     pub(crate) fn has_same_paper(&self) -> bool {
-        self.contest.constituencies.windows(2).all(|pair| pair[0].options == pair[1].options)
+        self.contest.constituencies.array_windows().all(|[a, b]| a.options == b.options)
     }
 
     /// Returns the stations that a row covers: several if it is merged, otherwise one.
@@ -401,36 +396,34 @@ impl<'a> ContestTree<'a> {
         Ok(parts)
     }
 
-    /// Returns the part node of a constituency, including its votes.
-    pub(crate) fn constituency_node(&self, constituency: &Id, regions: &Regions<'a>) -> Result<Node, Error> {
-        let tree = self.tree(self.region_nodes(constituency, regions)?, None)?.map(|(tree, _)| tree);
-        Ok(self.part(Level::Constituency { constituency }, tree))
-    }
-
     /// Returns the constituency nodes that form the national tree.
     pub(crate) fn constituency_nodes(&self) -> Result<Vec<Node>, Error> {
         let same_paper = self.has_same_paper();
         let to_node = |(id, regions): &(&Id, Regions<'a>)| {
-            let part = self.constituency_node(id, regions)?;
-            Ok(if same_paper { part } else { without_votes(part) })
+            let mut part =
+                self.part_above(Level::Constituency { constituency: id }, self.region_nodes(id, regions)?)?;
+            if !same_paper {
+                // Votes on different ballot papers cannot be added up. The hash still commits to them.
+                part.count.votes.clear();
+            }
+            Ok(part)
         };
         self.constituencies.iter().map(to_node).collect()
     }
 
     /// Computes the root of the contest.
     pub(crate) fn root(&self) -> Result<Root, Error> {
-        let tree = self.tree(self.constituency_nodes()?, None)?.map(|(tree, _)| tree);
-        let root = self.part(Level::Nation { election: self.election }, tree);
+        let root = self.part_above(Level::Nation { election: self.election }, self.constituency_nodes()?)?;
         Ok(Root {
             contest: self.contest.id.clone(),
             count: root.count,
-            leaves: u64::try_from(self.leaves).unwrap_or(u64::MAX),
+            leaves: self.leaves as u64,
             sha256: hexadecimal(&root.hash),
         })
     }
 
     /// Calls [`build_tree`] and adds the contest to any error.
-    pub(crate) fn tree(&self, nodes: Vec<Node>, target: Option<usize>) -> Result<Option<(Node, Vec<Sibling>)>, Error> {
+    pub(crate) fn tree(&self, nodes: Vec<Node>, target: Option<usize>) -> Result<Option<(Node, Vec<Step>)>, Error> {
         build_tree(nodes, target).map_err(|error| self.convert_error(error))
     }
 
@@ -453,16 +446,16 @@ impl<'a> ContestTree<'a> {
         Node { hash, count: tree.count }
     }
 
+    /// Builds a tree from `nodes` and wraps its root in a part node.
+    fn part_above(&self, level: Level, nodes: Vec<Node>) -> Result<Node, Error> {
+        Ok(self.part(level, self.tree(nodes, None)?.map(|(root, _)| root)))
+    }
+
     /// Returns the count of a contest without stations.
     fn empty_count(&self) -> Count {
         let options = self.contest.constituencies.first().filter(|_| self.has_same_paper());
         Count::empty(options.map_or(0, |constituency| constituency.options.len()))
     }
-}
-
-/// Removes the votes from a constituency's count, for when ballot papers differ. The hash still commits to them.
-fn without_votes(part: Node) -> Node {
-    Node { count: Count { votes: Vec::new(), ..part.count }, ..part }
 }
 
 /// Computes the root of each contest. `counts` must be in contest order, each with its rows in the order of
@@ -512,8 +505,9 @@ mod tests {
                 assert_eq!(tree, root);
                 assert_eq!(tree.count.votes, [(0..size).sum::<u64>()]);
                 let recomputed = siblings.iter().fold(start.clone(), |child, sibling| match sibling {
-                    Sibling::Left(left) => Node::parent(left, &child).unwrap(),
-                    Sibling::Right(right) => Node::parent(&child, right).unwrap(),
+                    Step::Left(left) => Node::parent(left, &child).unwrap(),
+                    Step::Right(right) => Node::parent(&child, right).unwrap(),
+                    Step::Part(_) => panic!("a tree has no parts"),
                 });
                 assert_eq!(recomputed, root, "{target} of {size}");
             }

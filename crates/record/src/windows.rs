@@ -34,19 +34,14 @@ pub(crate) fn retry_if_in_use(mut operation: impl FnMut() -> io::Result<()>) -> 
 fn retry(delays: &[u64], mut operation: impl FnMut() -> io::Result<()>) -> io::Result<()> {
     let mut delays = delays.iter();
     loop {
-        match (operation(), delays.next()) {
-            (Err(error), delay) if error.raw_os_error().is_some_and(|code| IN_USE_ERRORS.contains(&code)) => {
-                match delay {
-                    Some(delay) => thread::sleep(Duration::from_millis(*delay)),
-                    None => {
-                        return Err(io::Error::new(
-                            error.kind(),
-                            format!("{error}; close the program that has it open"),
-                        ));
-                    }
-                }
+        match operation() {
+            Err(error) if error.raw_os_error().is_some_and(|code| IN_USE_ERRORS.contains(&code)) => {
+                let Some(delay) = delays.next() else {
+                    return Err(io::Error::new(error.kind(), format!("{error}; close the program that has it open")));
+                };
+                thread::sleep(Duration::from_millis(*delay));
             }
-            (result, _) => return result,
+            result => return result,
         }
     }
 }

@@ -122,8 +122,8 @@ impl Bundle {
         copy.map(|kept| copy_result(out, kept, &staging)).transpose()?;
         put(&staged, out, replaces).inspect_err(|_| drop(copy.map(|kept| fs::rename(kept, staging.join("kept")))))?;
         drop(lock);
-        let length = |bytes: &[u8]| u64::try_from(bytes.len()).unwrap_or(u64::MAX);
-        files.extend(self.files.iter().map(|(name, bytes)| (*name, length(bytes), digest::sha256(bytes))));
+
+        files.extend(self.files.iter().map(|(name, bytes)| (*name, bytes.len() as u64, digest::sha256(bytes))));
         if streamed.is_some() {
             files.sort();
         }
@@ -164,15 +164,16 @@ fn copy_result(out: &Path, kept: &Path, staging: &Staging) -> Result<(), Error> 
 /// Anything else is an error.
 fn is_replaceable(out: &Path, form: &Form) -> Result<bool, Error> {
     let reject = |reason: Message| Err(Error::NotAResult { path: out.to_owned(), name: form.name.clone(), reason });
+    let unreadable = |source| Error::Read { path: out.to_owned(), source };
     match fs::symlink_metadata(out) {
         Err(error) if error.kind() == io::ErrorKind::NotFound => return Ok(false),
-        Err(source) => return Err(Error::Read { path: out.to_owned(), source }),
+        Err(source) => return Err(unreadable(source)),
         Ok(metadata) if !metadata.is_dir() => return reject(msg!("reason-not-folder")),
         Ok(_) => {}
     }
     let mut empty = true;
-    for entry in fs::read_dir(out).map_err(|source| Error::Read { path: out.to_owned(), source })? {
-        let entry = entry.map_err(|source| Error::Read { path: out.to_owned(), source })?;
+    for entry in fs::read_dir(out).map_err(unreadable)? {
+        let entry = entry.map_err(unreadable)?;
         if is_left_behind(&entry) {
             continue;
         }
@@ -189,9 +190,12 @@ fn is_replaceable(out: &Path, form: &Form) -> Result<bool, Error> {
     match result_file(&out.join(form.key_file)) {
         Ok(bytes) if has_format(&bytes, form) => Ok(true),
         Ok(_) => reject(msg!("reason-foreign-format", file = form.key_file)),
-        Err(Error::Read { source, .. }) if source.kind() == io::ErrorKind::NotFound && empty => Ok(true),
         Err(Error::Read { source, .. }) if source.kind() == io::ErrorKind::NotFound => {
-            reject(msg!("reason-file-missing", file = form.key_file))
+            if empty {
+                Ok(true)
+            } else {
+                reject(msg!("reason-file-missing", file = form.key_file))
+            }
         }
         Err(error) => Err(error),
     }

@@ -89,13 +89,13 @@ pub enum Because {
 ///
 /// Returns an error if a sum overflows.
 pub fn assess(frame: &Frame, seed: &Seed, limit: Ratio, found: &Found) -> Result<Assessment, Overflow> {
-    let of = |draws, risk, conclusion, last| {
-        Ok(Assessment { draws, risk, conclusion, stations: in_order(frame, seed, last) })
+    let conclude = |draws, risk, conclusion, last| {
+        Ok(Assessment { draws, risk, conclusion, stations: drawn_stations(frame, seed, last) })
     };
     let is_counted = |place| frame.is_counted(place, found);
-    let beyond = full_count_reason(frame, found)?;
+    let full_count = full_count_reason(frame, found)?;
     let (mut risk, mut draws) = (Risk::whole(), 0);
-    while draws < MOST_DRAWS && beyond.is_none() {
+    while draws < MOST_DRAWS && full_count.is_none() {
         let place = frame.drawn(seed, draws + 1);
         if !is_counted(place) {
             break;
@@ -104,28 +104,28 @@ pub fn assess(frame: &Frame, seed: &Seed, limit: Ratio, found: &Found) -> Result
         let Some(after) = risk_after(frame, risk, place, found)? else {
             let Row { contest, constituency, station, .. } = frame.rows[frame.stations[place].rows[0]].clone();
             let because = Because::WholeBound { contest, constituency, station };
-            return of(draws, Risk::whole(), Conclusion::CountAll { because }, draws);
+            return conclude(draws, Risk::whole(), Conclusion::CountAll { because }, draws);
         };
         risk = after;
         if risk.is_within(limit) {
-            return of(draws, risk, Conclusion::Confirmed, draws);
+            return conclude(draws, risk, Conclusion::Confirmed, draws);
         }
     }
-    if let Some(because) = beyond {
+    if let Some(because) = full_count {
         let last = (1..=MOST_DRAWS).take_while(|number| is_counted(frame.drawn(seed, *number))).last().unwrap_or(0);
-        return of(0, Risk::whole(), Conclusion::CountAll { because }, last);
+        return conclude(0, Risk::whole(), Conclusion::CountAll { because }, last);
     }
     let Some(further) = risk.draws(limit, clean(frame.total), MOST_DRAWS - draws) else {
-        return of(draws, risk, Conclusion::CountAll { because: Because::TooManyDraws }, draws);
+        return conclude(draws, risk, Conclusion::CountAll { because: Because::TooManyDraws }, draws);
     };
     let last = draws + further;
-    let needed = in_order(frame, seed, last).into_iter().filter(|place| !is_counted(*place)).count();
+    let needed = drawn_stations(frame, seed, last).into_iter().filter(|place| !is_counted(*place)).count();
     let stations = u64::try_from(needed).map_err(|_| Overflow)?;
-    of(draws, risk, Conclusion::DrawOn { draws: last, stations }, last)
+    conclude(draws, risk, Conclusion::DrawOn { draws: last, stations }, last)
 }
 
 /// Returns the distinct stations of a number of draws, in retrieval order.
-fn in_order(frame: &Frame, seed: &Seed, last: u64) -> Vec<usize> {
+fn drawn_stations(frame: &Frame, seed: &Seed, last: u64) -> Vec<usize> {
     let mut before = BTreeSet::new();
     (1..=last).map(|number| frame.drawn(seed, number)).filter(|place| before.insert(*place)).collect()
 }

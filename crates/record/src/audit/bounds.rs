@@ -114,8 +114,7 @@ pub fn reduced(above: u128, below: u128) -> (u128, u128) {
 }
 
 /// Returns the greatest common divisor, or 1 if both numbers are zero.
-pub fn gcd(a: u128, b: u128) -> u128 {
-    let (mut a, mut b) = (a, b);
+pub fn gcd(mut a: u128, mut b: u128) -> u128 {
     while b != 0 {
         // Most operands fit in 64 bits, which the processor divides natively.
         (a, b) = match (u64::try_from(a), u64::try_from(b)) {

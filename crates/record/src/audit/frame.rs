@@ -152,18 +152,18 @@ impl Frame {
     /// Returns an error if a sample cannot confirm the outcome; see [`Refusal`].
     pub fn new(record: &Record, counts: &[ContestCount], scope: &Scope) -> Result<Self, Refusal> {
         let contests = contests(record, scope)?;
-        let (mut found, mut of_contests) = (Vec::new(), Vec::new());
+        let (mut found, mut station_rows) = (Vec::new(), Vec::new());
         for contest in &contests {
             found.extend(asserted(record, contest, scope)?);
             let rows = counts.iter().filter(|count| count.contest == *contest).flat_map(|count| &count.stations);
             let in_scope = |row: &&StationCount| scope.constituency.as_ref().is_none_or(|id| *id == row.constituency);
-            let before = of_contests.len();
-            of_contests.extend(rows.filter(in_scope).map(|row| (contest, row)));
-            if of_contests.len() == before {
+            let before = station_rows.len();
+            station_rows.extend(rows.filter(in_scope).map(|row| (contest, row)));
+            if station_rows.len() == before {
                 return Err(Refusal::nothing(contest, scope));
             }
         }
-        let bound = bound(&of_contests, scope.bound)?;
+        let bound = bound(&station_rows, scope.bound)?;
         let mut places: BTreeMap<_, Vec<usize>> = BTreeMap::new();
         for (place, one) in found.iter().enumerate() {
             places.entry((&one.contest, &one.constituency, one.region.as_ref())).or_default().push(place);
@@ -172,7 +172,7 @@ impl Frame {
             let reported = classes(&row.count)?;
             let all = sum(&reported)?;
             let within = |region| places.get(&(*contest, &row.constituency, region)).into_iter().flatten();
-            let of_region = row.region.as_ref().into_iter().flat_map(|region| within(Some(region)));
+            let regional = row.region.as_ref().into_iter().flat_map(|region| within(Some(region)));
             Ok(Row {
                 contest: (*contest).clone(),
                 constituency: row.constituency.clone(),
@@ -181,10 +181,10 @@ impl Frame {
                 reported,
                 // An inconsistent protocol is bounded by the larger of its figures.
                 most: row.count.account(bound).unwrap_or(0).max(all),
-                within: within(None).chain(of_region).copied().collect(),
+                within: within(None).chain(regional).copied().collect(),
             })
         };
-        let rows = of_contests.iter().map(row).collect::<Result<Vec<_>, Overflow>>()?;
+        let rows = station_rows.iter().map(row).collect::<Result<Vec<_>, Overflow>>()?;
         Self::from_parts(contests, bound, found, rows)
     }
 
@@ -294,13 +294,13 @@ fn stations(rows: &[Row]) -> Vec<Station> {
         named.entry((&row.region, &row.station)).or_default().push(place);
     }
     // Rows are ordered by contest, and so are the rows with one name.
-    named.retain(|_, places| !places.windows(2).any(|two| rows[two[0]].contest == rows[two[1]].contest));
-    let of_row = |(place, row): (usize, &Row)| match named.get(&(&row.region, &row.station)) {
+    named.retain(|_, places| !places.array_windows().any(|[a, b]| rows[*a].contest == rows[*b].contest));
+    let station_of_row = |(place, row): (usize, &Row)| match named.get(&(&row.region, &row.station)) {
         Some(places) if places[0] == place => Some(places.clone()),
         Some(_) => None,
         None => Some(vec![place]),
     };
-    rows.iter().enumerate().filter_map(of_row).map(|rows| Station { rows, weight: 0 }).collect()
+    rows.iter().enumerate().filter_map(station_of_row).map(|rows| Station { rows, weight: 0 }).collect()
 }
 
 /// Selects the account that bounds the ballots of every station.

@@ -21,4 +21,4 @@ pub mod risk;
 pub mod sampler;
 pub mod sheet;
 #[cfg(test)]
-mod vectors;
+mod tests;

@@ -42,18 +42,23 @@ impl Plan {
     /// Returns an error if a sum overflows.
     pub fn new(frame: &Frame, limit: Ratio) -> Result<Self, Overflow> {
         let draws = Risk::whole().draws(limit, clean(frame.total), MOST_DRAWS);
-        let (mut stations, mut in_them, mut all_ballots) = (0_u128, 0_u128, 0_u64);
+        let (mut stations, mut expected_ballots, mut all_ballots) = (0_u128, 0_u128, 0_u64);
         for station in &frame.stations {
             let rows = station.rows.iter().map(|row| &frame.rows[*row].reported);
             let ballots = sum(&rows.map(|reported| sum(reported)).collect::<Result<Vec<_>, _>>()?)?;
-            let chance = PARTS - missed(station.weight, frame.total, draws.unwrap_or(MOST_DRAWS))?;
+            let chance =
+                PROBABILITY_SCALE - miss_probability(station.weight, frame.total, draws.unwrap_or(MOST_DRAWS))?;
             stations = stations.checked_add(chance).ok_or(Overflow)?;
-            in_them = chance.checked_mul(ballots.into()).and_then(|part| in_them.checked_add(part)).ok_or(Overflow)?;
+            expected_ballots = chance
+                .checked_mul(ballots.into())
+                .and_then(|part| expected_ballots.checked_add(part))
+                .ok_or(Overflow)?;
             all_ballots = all_ballots.checked_add(ballots).ok_or(Overflow)?;
         }
-        let rounded = |parts: u128| u64::try_from((parts + PARTS / 2) / PARTS).map_err(|_| Overflow);
+        let rounded =
+            |parts: u128| u64::try_from((parts + PROBABILITY_SCALE / 2) / PROBABILITY_SCALE).map_err(|_| Overflow);
         let all_stations = u64::try_from(frame.stations.len()).map_err(|_| Overflow)?;
-        Ok(Self { draws, stations: rounded(stations)?, ballots: rounded(in_them)?, all_stations, all_ballots })
+        Ok(Self { draws, stations: rounded(stations)?, ballots: rounded(expected_ballots)?, all_stations, all_ballots })
     }
 
     /// Returns whether a full recount, which leaves no risk, would cost no more.
@@ -63,18 +68,18 @@ impl Plan {
 }
 
 /// The fixed-point scale of probabilities. They are used only for estimates.
-const PARTS: u128 = 1_000_000_000_000;
+const PROBABILITY_SCALE: u128 = 1_000_000_000_000;
 
 /// Returns the probability that a station is missed by a number of draws.
-fn missed(weight: u128, total: u128, draws: u64) -> Result<u128, Overflow> {
+fn miss_probability(weight: u128, total: u128, draws: u64) -> Result<u128, Overflow> {
     let total = total.max(1);
-    let mut factor = total.saturating_sub(weight).checked_mul(PARTS).ok_or(Overflow)? / total;
-    let (mut chance, mut left) = (PARTS, draws);
+    let mut factor = total.saturating_sub(weight).checked_mul(PROBABILITY_SCALE).ok_or(Overflow)? / total;
+    let (mut chance, mut left) = (PROBABILITY_SCALE, draws);
     while left > 0 {
         if left % 2 == 1 {
-            chance = chance * factor / PARTS;
+            chance = chance * factor / PROBABILITY_SCALE;
         }
-        factor = factor * factor / PARTS;
+        factor = factor * factor / PROBABILITY_SCALE;
         left /= 2;
     }
     Ok(chance)

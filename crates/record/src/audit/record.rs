@@ -174,8 +174,8 @@ impl Audit {
 impl AuditRecord {
     /// Returns the parameters of the audit.
     pub fn terms(&self) -> Terms {
-        let only = if let [only] = self.contests.as_slice() { Some(only.clone()) } else { None };
-        let scope = Scope { contest: only, constituency: self.constituency.clone(), bound: Some(self.bound) };
+        let contest = self.contests.first().filter(|_| self.contests.len() == 1).cloned();
+        let scope = Scope { contest, constituency: self.constituency.clone(), bound: Some(self.bound) };
         Terms { scope, risk_limit: self.risk_limit, seed: self.seed.clone() }
     }
 

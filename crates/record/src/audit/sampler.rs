@@ -66,7 +66,7 @@ pub fn draw(seed: &str, number: u64, total: u128) -> u128 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::audit::vectors::vectors;
+    use crate::audit::tests::vectors;
 
     #[test]
     fn draws_match_published_vectors() {

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::cell;
-use csv::{ReaderBuilder, Terminator, WriterBuilder};
+use csv::{ReaderBuilder, Writer};
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::text::{Id, visible};
 
@@ -13,7 +13,7 @@ use crate::option_columns::{Line, OptionColumns};
 use crate::record::Record;
 
 /// The columns that name a station.
-const PLACE: [&str; 4] = ["contest", "region", "constituency", "station"];
+const KEY_COLUMNS: [&str; 4] = ["contest", "region", "constituency", "station"];
 /// The last column: ballots without a valid vote.
 const INVALID: &str = "invalid";
 /// The placeholder for a line that is not on a station's ballot paper.
@@ -80,15 +80,19 @@ impl ToMessage for SheetError {
     }
 }
 
+fn unreadable(error: impl std::error::Error) -> SheetError {
+    SheetError::Unreadable(error.to_string())
+}
+
 /// Returns the option columns of the audited ballot papers, and the header of the sheet.
 fn columns<'a>(frame: &Frame, record: &'a Record) -> (OptionColumns<'a>, Vec<String>) {
     let audited: BTreeSet<_> = frame.asserted.iter().map(|(one, _)| (&one.contest, &one.constituency)).collect();
     let columns = OptionColumns::of_papers(record, |contest, paper| audited.contains(&(&contest.id, &paper.id)));
     let options = columns.headers(|option| match option.as_str() {
-        name if PLACE.contains(&name) || name == INVALID => format!("{name} (option)"),
+        name if KEY_COLUMNS.contains(&name) || name == INVALID => format!("{name} (option)"),
         name => name.to_owned(),
     });
-    (columns, PLACE.map(str::to_owned).into_iter().chain(options).chain([INVALID.to_owned()]).collect())
+    (columns, KEY_COLUMNS.map(str::to_owned).into_iter().chain(options).chain([INVALID.to_owned()]).collect())
 }
 
 /// Writes the sheet for these rows, with the hand counts so far.
@@ -98,8 +102,8 @@ fn columns<'a>(frame: &Frame, record: &'a Record) -> (OptionColumns<'a>, Vec<Str
 /// Returns an error if the rows cannot be written as CSV.
 pub fn write(frame: &Frame, record: &Record, rows: &[usize], found: &Found) -> Result<Vec<u8>, SheetError> {
     let (columns, header) = columns(frame, record);
-    let mut writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(Vec::new());
-    let unreadable = |error: csv::Error| SheetError::Unreadable(error.to_string());
+    let mut writer = Writer::from_writer(Vec::new());
+
     writer.write_record(header).map_err(unreadable)?;
     for place in rows {
         let row = &frame.rows[*place];
@@ -118,7 +122,7 @@ pub fn write(frame: &Frame, record: &Record, rows: &[usize], found: &Found) -> R
         let row = names.chain(cells).chain([figure(ballot.len()).unwrap_or_default()]);
         writer.write_record(row).map_err(unreadable)?;
     }
-    writer.into_inner().map_err(|error| SheetError::Unreadable(error.to_string()))
+    writer.into_inner().map_err(unreadable)
 }
 
 /// Reads the hand counts from a sheet. Rows without figures are stations that have not been counted yet.
@@ -132,7 +136,7 @@ pub fn read(bytes: &[u8], frame: &Frame, record: &Record) -> Result<Found, Sheet
     let first = bytes.split(|byte| *byte == b'\n').next().unwrap_or_default();
     let delimiter = if first.contains(&b',') { b',' } else { b';' };
     let mut reader = ReaderBuilder::new().delimiter(delimiter).flexible(true).from_reader(bytes);
-    let header = reader.headers().map_err(|error| SheetError::Unreadable(error.to_string()))?.clone();
+    let header = reader.headers().map_err(unreadable)?.clone();
     let mut positions = BTreeMap::new();
     for (position, name) in header.iter().enumerate() {
         positions.entry(name.trim()).or_insert(position);
@@ -144,7 +148,7 @@ pub fn read(bytes: &[u8], frame: &Frame, record: &Record) -> Result<Found, Sheet
     let rows: BTreeMap<_, _> = frame.rows.iter().enumerate().map(|(place, row)| (key(row), place)).collect();
     let mut found = Found::new();
     for row in reader.records() {
-        let row = row.map_err(|error| SheetError::Unreadable(error.to_string()))?;
+        let row = row.map_err(unreadable)?;
         let line = row.position().map_or(0, csv::Position::line);
         let cell = |column: usize| row.get(places[column]).unwrap_or_default().trim();
         if row.iter().all(|cell| cell.trim().is_empty()) {
@@ -157,7 +161,8 @@ pub fn read(bytes: &[u8], frame: &Frame, record: &Record) -> Result<Found, Sheet
         })?;
         let Row { contest, constituency, .. } = &frame.rows[*place];
         let paper = columns.paper(contest, constituency).unwrap_or_default();
-        let figures: Vec<usize> = paper.iter().map(|line| PLACE.len() + line.column).chain([names.len() - 1]).collect();
+        let figures: Vec<usize> =
+            paper.iter().map(|line| KEY_COLUMNS.len() + line.column).chain([names.len() - 1]).collect();
         if figures.iter().all(|column| cell(*column).is_empty()) {
             continue;
         }

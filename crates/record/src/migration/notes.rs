@@ -1,19 +1,18 @@
 //! Converts the notes in which format 1 stores deputies, lower commissions and earlier results to members of the record.
 
-use serde::Deserialize;
-use serde::de::IntoDeserializer;
-use serde::de::value::{Error, StrDeserializer};
+use serde::de::DeserializeOwned;
 
 use saylau_tally::correction::{Corrected, Correction, WithheldCorrection};
 use saylau_tally::count::{Account, Count, Figure};
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::law::ChangedOutcome;
-use saylau_tally::law::deputies::{Basis, Deputy, ListDeputies, PartyList};
+use saylau_tally::law::deputies::{Deputy, ListDeputies, PartyList};
 use saylau_tally::outcome::Value;
 use saylau_tally::parts::{PartAcceptance, PartCorrection, PartRow, Parts};
-use saylau_tally::replacement::{Comparison, EarlierResults, Figures, NewProtocol, Totals};
+use saylau_tally::replacement::{Comparison, EarlierResults, NewProtocol, Totals};
 use saylau_tally::text::{Id, Language, Text};
 
+use crate::reading::from_value;
 use crate::record::{FindingsRecord, Record};
 use crate::secrecy::WITHHELD;
 
@@ -71,6 +70,10 @@ fn date(note: &Finding, key: &str) -> Option<jiff::civil::Date> {
     if let Value::Date(date) = note.values.get(key)? { Some(*date) } else { None }
 }
 
+fn json<T: DeserializeOwned>(note: &Finding, key: &str) -> Option<T> {
+    serde_json::from_slice(note.text(key)?.as_bytes()).ok()
+}
+
 fn items<'f>(note: &'f Finding, key: &str) -> impl Iterator<Item = &'f str> + use<'f> {
     note.text(key).unwrap_or_default().split_terminator("; ")
 }
@@ -87,12 +90,11 @@ fn list(note: &Finding) -> Option<PartyList> {
 
 fn deputies(note: &Finding) -> Option<ListDeputies> {
     let named = items(note, "positions").flat_map(str::parse).zip(items(note, "names"));
-    let basis: StrDeserializer<Error> = note.text("basis")?.into_deserializer();
     Some(ListDeputies {
         contest: note.contest.clone()?,
         constituency: id(note, "paper")?,
         option: id(note, "list")?,
-        basis: Basis::deserialize(basis).ok()?,
+        basis: from_value(&note.text("basis")?.into()).ok()?,
         named: named.map(|(position, name)| Deputy { position, name: name.to_owned() }).collect(),
         seats: note.number("seats")?,
         open: note.number("open")?,
@@ -175,16 +177,12 @@ fn earlier(note: &Finding, findings: &FindingsRecord) -> Option<EarlierResults> 
 }
 
 fn outcome(note: &Finding) -> Option<ChangedOutcome> {
-    let outcome = serde_json::from_slice(note.text("outcome")?.as_bytes()).ok()?;
+    let outcome = json(note, "outcome")?;
     Some(ChangedOutcome { contest: note.contest.clone()?, constituency: id(note, "paper")?, outcome })
 }
 
-fn figures(note: &Finding, key: &str) -> Option<Figures> {
-    serde_json::from_slice(note.text(key)?.as_bytes()).ok()
-}
-
 fn totals(note: &Finding) -> Option<Totals> {
-    Some(Totals { contest: note.contest.clone()?, constituency: id(note, "paper")?, figures: figures(note, "old") })
+    Some(Totals { contest: note.contest.clone()?, constituency: id(note, "paper")?, figures: json(note, "old") })
 }
 
 fn protocol(note: &Finding) -> Option<NewProtocol> {
@@ -195,8 +193,8 @@ fn protocol(note: &Finding) -> Option<NewProtocol> {
         date: date(note, "date")?,
         author: text(note, "author")?,
         reason: text(note, "reason")?,
-        old: figures(note, "old"),
-        new: figures(note, "new"),
+        old: json(note, "old"),
+        new: json(note, "new"),
     })
 }
 
