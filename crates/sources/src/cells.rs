@@ -141,7 +141,7 @@ pub(crate) fn cell_place(raw: &[u8], delimiter: u8, column: usize) -> Option<(u6
     let before = &raw[..span.start];
     let line_start = before.iter().rposition(|byte| *byte == b'\n').map_or(0, |at| at + 1);
     let characters = String::from_utf8_lossy(&before[line_start..]).chars().count();
-    Some((line_ends(before), u64::try_from(characters).unwrap_or(u64::MAX) + 1))
+    Some((line_ends(before), characters as u64 + 1))
 }
 
 #[cfg(test)]

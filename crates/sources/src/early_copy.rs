@@ -8,9 +8,10 @@ use std::fs::File;
 use std::io::{self, Read, Seek, SeekFrom};
 use std::path::{Path, PathBuf};
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex};
 
 use crate::input::Seekable;
+use crate::lock;
 
 /// Smaller files are quick to copy afterwards.
 const MIN_BYTES: u64 = 2 << 20;
@@ -31,13 +32,9 @@ impl EarlyCopies {
         Self { folder, all: Mutex::default() }
     }
 
-    fn all(&self) -> MutexGuard<'_, BTreeMap<PathBuf, Arc<EarlyCopy>>> {
-        self.all.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Starts a copy, unless another reader has already started one.
     pub(crate) fn begin(&self, original: &Path, length: u64) -> Option<Arc<EarlyCopy>> {
-        let mut all = self.all();
+        let mut all = lock(&self.all);
         let is_made = all.get(original).is_some_and(|copy| Arc::strong_count(copy) > 1 || copy.is_whole());
         if length < MIN_BYTES || all.len() >= MAX_COPIES || is_made {
             return None;
@@ -50,7 +47,7 @@ impl EarlyCopies {
 
     /// Returns the complete copies and discards the others.
     pub(crate) fn take(&self) -> BTreeMap<PathBuf, Arc<EarlyCopy>> {
-        let mut all = std::mem::take(&mut *self.all());
+        let mut all = std::mem::take(&mut *lock(&self.all));
         all.retain(|_, copy| copy.is_whole());
         all
     }

@@ -156,11 +156,11 @@ pub struct Spot {
 impl Spot {
     /// Locates a byte range in a text. A multi-line range is cut at the end of its first line.
     pub fn in_text(text: &str, span: Range<usize>) -> Self {
-        let start = floor_boundary(text, span.start);
+        let start = text.floor_char_boundary(span.start);
         let line_start = text[..start].rfind('\n').map_or(0, |at| at + 1);
         let line_end = text[start..].find('\n').map_or(text.len(), |at| start + at);
         let line = text[line_start..line_end].trim_end_matches('\r');
-        let end = floor_boundary(line, span.end.max(start).saturating_sub(line_start));
+        let end = line.floor_char_boundary(span.end.max(start).saturating_sub(line_start));
         let start = (start - line_start).min(line.len());
         Self {
             line: 1 + text[..line_start].bytes().filter(|byte| *byte == b'\n').count(),
@@ -174,14 +174,6 @@ impl Spot {
     pub fn column(&self) -> usize {
         1 + self.text[..self.span.start].chars().count()
     }
-}
-
-fn floor_boundary(text: &str, at: usize) -> usize {
-    let mut at = at.min(text.len());
-    while !text.is_char_boundary(at) {
-        at -= 1;
-    }
-    at
 }
 
 impl Error {

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use annotate_snippets::{AnnotationKind, Level, Renderer, Snippet};
+use annotate_snippets::{AnnotationKind, Group, Level, Renderer, Snippet};
 use saylau_i18n::message::msg;
 use saylau_tally::finding::{Finding, Severity};
 use saylau_tally::text::Language;
@@ -35,7 +35,17 @@ pub fn render(
 ) -> String {
     let title = Level::ERROR.with_name(msg!("label-error").get(language).to_owned()).primary_title(title);
     let title = if code.is_empty() { title } else { title.id(code) };
-    let mut group = annotate_snippets::Group::with_title(title);
+    render_group(Group::with_title(title), excerpt, help, colour, language)
+}
+
+/// Adds the excerpt and the hint to a titled group, and renders it.
+fn render_group<'a>(
+    mut group: Group<'a>,
+    excerpt: Option<&Excerpt<'a>>,
+    help: Option<&'a str>,
+    colour: bool,
+    language: Language,
+) -> String {
     if let Some(excerpt) = excerpt {
         let mark = AnnotationKind::Primary.span(excerpt.span.clone());
         let mark = if excerpt.label.is_empty() { mark } else { mark.label(excerpt.label) };
@@ -61,13 +71,13 @@ pub fn render_finding(
     colour: bool,
     language: Language,
 ) -> String {
-    let level = match finding.severity {
-        Severity::Blocking => Level::ERROR.with_name(msg!("label-error").get(language).to_owned()),
-        Severity::Warning => Level::WARNING.with_name(msg!("label-warning").get(language).to_owned()),
-        Severity::Note => Level::NOTE.with_name(msg!("label-note").get(language).to_owned()),
+    let (level, name) = match finding.severity {
+        Severity::Blocking => (Level::ERROR, msg!("label-error")),
+        Severity::Warning => (Level::WARNING, msg!("label-warning")),
+        Severity::Note => (Level::NOTE, msg!("label-note")),
     };
-    let mut group = annotate_snippets::Group::with_title(level.primary_title(message).id(finding.code.as_str()));
-    if let (Some(place), Some((from, row))) = (&finding.place, row) {
+    let title = level.with_name(name.get(language)).primary_title(message).id(finding.code.as_str());
+    let excerpt = finding.place.as_ref().zip(row).map(|(place, (from, row))| {
         // A quoted cell may contain newlines, so a cell can be on a later line than the start of its row.
         let before = usize::try_from(place.line.saturating_sub(from)).unwrap_or(usize::MAX);
         let text = row.lines().nth(before).unwrap_or(row);
@@ -79,16 +89,11 @@ pub fn render_finding(
             None => 0..text.len(),
         };
         let line = usize::try_from(place.line).unwrap_or(usize::MAX);
-        let mark = AnnotationKind::Primary.span(span);
         // The expected value of a cell does not apply to a whole row.
-        let mark = if expected.is_empty() || place.column.is_none() { mark } else { mark.label(expected) };
-        group = group.element(Snippet::source(text).line_start(line).path(place.file.as_str()).annotation(mark));
-    }
-    if let Some(help) = help {
-        group = group.element(Level::HELP.with_name(msg!("label-help").get(language).to_owned()).message(help));
-    }
-    let renderer = if colour { Renderer::styled() } else { Renderer::plain() };
-    let text = renderer.render(&[group]);
+        let label = if place.column.is_some() { expected } else { "" };
+        Excerpt { file: &place.file, line, text, span, label }
+    });
+    let text = render_group(Group::with_title(title), excerpt.as_ref(), help, colour, language);
     // Without a row, the second line would be an empty margin.
     match text.splitn(3, '\n').collect::<Vec<_>>()[..] {
         [title, _, help] if row.is_none() && !message.contains('\n') => format!("{title}\n{help}"),

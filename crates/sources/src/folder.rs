@@ -103,7 +103,7 @@ impl Folder {
             let content = opening::read_whole(name, text, wanted)?;
             return Ok(Bytes { path: name.to_owned(), content, sha256, length, read_as });
         }
-        let bytes = read_up_to(&path, name, wanted.max_bytes.unwrap_or(MOST_TEXT))?;
+        let bytes = read_up_to(&path, name, wanted.max_text_bytes())?;
         let text = opening::whole(name, bytes.content, wanted, path.workbooks())?;
         Ok(Bytes { content: text.content, read_as: text.read_as, ..bytes })
     }
@@ -111,14 +111,14 @@ impl Folder {
     /// Opens a file as a stream of text if it is longer than `long`. Returns `None` if it must be read whole: an
     /// archive, a workbook, or a text of undetermined encoding.
     pub fn stream_text(&self, name: &str, wanted: &OpenSettings, long: u64) -> Option<Opened> {
-        let (path, most) = (self.input(name).ok()?, wanted.max_bytes.unwrap_or(MOST_TEXT));
+        let (path, most) = (self.input(name).ok()?, wanted.max_text_bytes());
         let mut file = path.open().ok()?;
         let mut head = [0; 8];
         file.read_exact(&mut head).ok()?;
         if !(long..=most).contains(&path.length()?) || opening::has_parts(&head) {
             return None;
         }
-        let opened = path.stream_to_count(name, &OpenSettings { max_bytes: Some(most), ..wanted.clone() }).ok()?;
+        let opened = path.stream_to_count(name, &wanted.limited()).ok()?;
         let is_utf8 = opened.read_as.as_ref().is_none_or(|read_as| read_as.encoding.is_none());
         (is_utf8 || wanted.encoding.is_some()).then_some(opened)
     }
@@ -243,10 +243,8 @@ impl Folder {
                 found.insert(path);
             } else if !deeper {
                 self.take(path, found)?;
-            } else if any_folders {
-                self.walk(&path, parts, pattern, found)?;
             } else {
-                self.walk(&path, rest, pattern, found)?;
+                self.walk(&path, if any_folders { parts } else { rest }, pattern, found)?;
             }
         }
         Ok(())
@@ -260,14 +258,14 @@ impl Folder {
 }
 
 fn read_up_to(path: &InputPath, name: &str, most: u64) -> Result<Bytes, Error> {
-    let mut content = Vec::new();
-    // Read one extra byte to detect whether there is more.
     let file = path.open().map_err(|error| cannot_read(name, &error))?;
     if path.length() > Some(most) {
         return Err(opening::too_large(name, most));
     }
-    let read = file.take(most.saturating_add(1)).read_to_end(&mut content);
-    let length = u64::try_from(read.map_err(|error| cannot_read(name, &error))?).unwrap_or(u64::MAX);
+    let mut content = Vec::new();
+    // Read one extra byte to detect whether there is more.
+    let length =
+        file.take(most.saturating_add(1)).read_to_end(&mut content).map_err(|error| cannot_read(name, &error))? as u64;
     if length > most {
         return Err(opening::too_large(name, most));
     }

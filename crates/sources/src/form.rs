@@ -96,12 +96,12 @@ impl Weight {
     pub fn of(self, cell: &str) -> Option<u64> {
         let number = crate::values::decimal(cell, self.decimal_comma)?.normalize();
         let scale = 10_u64.checked_pow(u32::from(self.decimals).checked_sub(number.scale())?)?;
-        u64::try_from(number.mantissa()).ok()?.checked_mul(scale).filter(|weight| *weight < HEAVIEST)
+        u64::try_from(number.mantissa()).ok()?.checked_mul(scale).filter(|weight| *weight < WEIGHT_LIMIT)
     }
 }
 
 /// The maximum weight, chosen so that sums of millions of weights stay exact.
-const HEAVIEST: u64 = 1 << 40;
+const WEIGHT_LIMIT: u64 = 1 << 40;
 
 /// A cell value that identifies a row.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -17,7 +17,7 @@ pub(crate) fn settings(content: &[u8], shape: Shape, header: &str) -> Option<Str
     let content = &content[..content.len().min(BYTES)];
     // Parsing is slow, and most headers that profiles look for do not occur in the text.
     memchr::memmem::find(content, header.trim().split('"').next()?.as_bytes())?;
-    let is_header = |cell: &[u8]| cell.trim_ascii().trim_ascii_end() == header.trim().as_bytes();
+    let is_header = |cell: &[u8]| cell.trim_ascii() == header.trim().as_bytes();
     // Try the current delimiter first, and suggest another only if it fails.
     let separators = SEPARATORS.iter().filter(|(separator, _)| *separator == shape.delimiter);
     let separators = separators.chain(SEPARATORS.iter().filter(|(separator, _)| *separator != shape.delimiter));
@@ -29,7 +29,7 @@ pub(crate) fn settings(content: &[u8], shape: Shape, header: &str) -> Option<Str
         if *separator != shape.delimiter {
             settings.push(format!("delimiter = \"{name}\""));
         }
-        if u64::try_from(above).unwrap_or(u64::MAX).saturating_add(1) != shape.header_rows {
+        if above as u64 + 1 != shape.header_rows {
             settings.push(format!("skip_rows = {above}"));
         }
         return (!settings.is_empty()).then(|| settings.join(", "));

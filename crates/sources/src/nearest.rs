@@ -12,7 +12,7 @@ pub fn nearest<'a>(wanted: &str, names: impl IntoIterator<Item = &'a str>) -> Op
     let distances = may_be.map(|(name, lower)| (distance(&wanted, lower), *name));
     let closest = distances.filter(|(distance, _)| *distance <= limit).min_by_key(|(distance, _)| *distance);
     let part = || {
-        let enough = length >= PART;
+        let enough = length >= MIN_SUBSTRING_LEN;
         let mut with = names.iter().filter(|(_, lower)| enough && lower.contains(&wanted)).map(|(name, _)| *name);
         let first = with.next()?;
         with.all(|other| other == first).then_some(first)
@@ -26,9 +26,9 @@ pub fn did_you_mean<'a>(wanted: &str, names: impl IntoIterator<Item = &'a str>) 
 }
 
 /// The minimum length for a substring match.
-const PART: usize = 4;
+const MIN_SUBSTRING_LEN: usize = 4;
 
-/// Returns the Levenshtein distance between `a` and `b`.
+/// Returns the edit distance between `a` and `b`. Swapping two adjacent characters counts as one edit.
 pub fn distance(a: &str, b: &str) -> usize {
     strsim::osa_distance(a, b)
 }

@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use csv::{Terminator, WriterBuilder};
+use csv::WriterBuilder;
 
 use crate::column_name::numbered;
 use crate::error::Error;
@@ -27,7 +27,7 @@ impl Reshaped {
         places: Vec<RowPlace>,
     ) -> Result<Self, Error> {
         let broken = |error: &dyn std::fmt::Display| Error::internal(format!("{path}: {error}"));
-        let mut writer = WriterBuilder::new().flexible(true).terminator(Terminator::Any(b'\n')).from_writer(Vec::new());
+        let mut writer = WriterBuilder::new().flexible(true).from_writer(Vec::new());
         for row in rows {
             let cells: Vec<_> = row.into_iter().map(one_line).collect();
             writer.write_record(cells.iter().map(|cell| cell.as_bytes())).map_err(|error| broken(&error))?;

@@ -3,8 +3,9 @@
 use std::any::{Any, TypeId};
 use std::collections::BTreeMap;
 use std::path::PathBuf;
-use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex};
 
+use crate::lock;
 use crate::opening::OpenSettings;
 
 /// The maximum total size of the cached texts.
@@ -30,19 +31,15 @@ pub struct Sharing(Option<Arc<Shared>>);
 impl Drop for Sharing {
     fn drop(&mut self) {
         if let Some(shared) = &self.0 {
-            *shared.values() = Values::default();
+            *lock(&shared.0) = Values::default();
         }
     }
 }
 
 impl Shared {
-    fn values(&self) -> MutexGuard<'_, Values> {
-        self.0.lock().unwrap_or_else(PoisonError::into_inner)
-    }
-
     /// Enables the cache, unless an outer guard already has.
     pub(crate) fn begin(self: &Arc<Self>) -> Sharing {
-        let mut values = self.values();
+        let mut values = lock(&self.0);
         let is_outermost = values.room == 0 && values.all.is_empty();
         if is_outermost {
             values.room = MAX_BYTES;
@@ -51,7 +48,7 @@ impl Shared {
     }
 
     pub(crate) fn has_room(&self) -> bool {
-        self.values().room > 0
+        lock(&self.0).room > 0
     }
 
     /// Returns the cached value, or else reads it. `read` also returns the size of its value in bytes.
@@ -62,12 +59,12 @@ impl Shared {
         read: impl FnOnce() -> Result<(T, usize), E>,
     ) -> Result<T, E> {
         let key = (TypeId::of::<T>(), path, wanted.clone());
-        let kept = self.values().all.get(&key).cloned();
+        let kept = lock(&self.0).all.get(&key).cloned();
         if let Some(value) = kept.as_deref().and_then(|value| value.downcast_ref::<T>()) {
             return Ok(value.clone());
         }
         let (value, bytes) = read()?;
-        let mut values = self.values();
+        let mut values = lock(&self.0);
         if values.room > 0 {
             values.room = values.room.saturating_sub(bytes);
             values.all.insert(key, Arc::new(value.clone()));

@@ -74,22 +74,22 @@ pub struct Sheet<'a> {
     /// The first few skipped rows.
     passed_over: Vec<(RowPlace, Record)>,
     /// The values of the virtual columns, in the order in which they were requested.
-    named_cells: NamedCells,
+    virtual_columns: VirtualColumns,
 }
 
 /// The values of virtual columns, which come from the file name rather than the rows.
-type NamedCells = [OnceCell<(FileCell, String)>; NAMED_CELLS];
+type VirtualColumns = [OnceCell<(FileCell, String)>; MAX_VIRTUAL_COLUMNS];
 
 /// The maximum number of virtual columns.
-const NAMED_CELLS: usize = 6;
+const MAX_VIRTUAL_COLUMNS: usize = 6;
 
 /// The index of the first virtual column. The others count down from it.
-const NAMED_CELL: usize = usize::MAX;
+const FIRST_VIRTUAL_COLUMN: usize = usize::MAX;
 
 /// Returns the slot of a virtual column, or `None` for a real column.
-fn named_cell(column: usize) -> Option<usize> {
-    let from_last = NAMED_CELL - column;
-    (from_last < NAMED_CELLS).then_some(from_last)
+fn virtual_slot(column: usize) -> Option<usize> {
+    let from_last = FIRST_VIRTUAL_COLUMN - column;
+    (from_last < MAX_VIRTUAL_COLUMNS).then_some(from_last)
 }
 
 /// A summary of skipped rows.
@@ -134,7 +134,7 @@ pub enum Malformed {
 impl Malformed {
     /// Returns the code and arguments of the finding that sets the row aside.
     pub fn finding(self) -> (Code, Vec<(&'static str, Value)>) {
-        let number = |number: usize| Value::Number(u64::try_from(number).unwrap_or(u64::MAX));
+        let number = |number: usize| Value::Number(number as u64);
         match self {
             Self::QuoteUnclosed => (Code::QuoteUnclosed, Vec::new()),
             Self::Length { cells, expected } => {
@@ -168,15 +168,15 @@ pub struct Row<'r> {
     numbers: Numbers,
     form: Cells,
     merged: &'r [(usize, Vec<u8>)],
-    named_cells: &'r NamedCells,
+    virtual_columns: &'r VirtualColumns,
 }
 
 impl Row<'_> {
     /// Returns a cell, trimmed unless whitespace is significant. It is empty if the row is too short.
     #[inline]
     pub fn cell(&self, column: usize) -> &[u8] {
-        if let Some(named) = named_cell(column) {
-            return self.named_cells[named].get().map_or_default(|(_, text)| text.as_bytes());
+        if let Some(named) = virtual_slot(column) {
+            return self.virtual_columns[named].get().map_or_default(|(_, text)| text.as_bytes());
         }
         let cell = self.cells.get(column).unwrap_or_default();
         if self.exact {
@@ -290,7 +290,7 @@ impl<'a> Sheet<'a> {
             merged: Vec::new(),
             skipped: Skipped::default(),
             passed_over: Vec::new(),
-            named_cells: NamedCells::default(),
+            virtual_columns: VirtualColumns::default(),
         };
         sheet.read_header()?;
         Ok(sheet)
@@ -435,16 +435,7 @@ impl<'a> Sheet<'a> {
     }
 
     fn row(&self, place: RowPlace, malformed: Option<Malformed>) -> Row<'_> {
-        Row {
-            cells: &self.record,
-            place,
-            malformed,
-            exact: self.exact,
-            numbers: self.numbers,
-            form: self.form,
-            merged: &self.merged,
-            named_cells: &self.named_cells,
-        }
+        Row { malformed, merged: &self.merged, ..self.row_of(&self.record, place) }
     }
 
     /// Returns a summary of the rows skipped so far.
@@ -509,7 +500,7 @@ impl<'a> Sheet<'a> {
 
     /// Returns a column's header, or its position if it has none.
     pub fn column_name(&self, column: usize) -> String {
-        if named_cell(column).is_some() {
+        if virtual_slot(column).is_some() {
             return "file".to_owned();
         }
         match self.headers.get(column) {
@@ -520,11 +511,11 @@ impl<'a> Sheet<'a> {
 
     /// Describes a column in the form that is stored in a result.
     pub fn mapped(&self, column: usize) -> Column {
-        if let Some((cell, _)) = named_cell(column).and_then(|named| self.named_cells[named].get()) {
+        if let Some((cell, _)) = virtual_slot(column).and_then(|named| self.virtual_columns[named].get()) {
             return cell.mapped();
         }
         let header = self.headers.get(column).filter(|header| !header.is_empty()).cloned();
-        Column { position: u64::try_from(column).ok().map(|column| column + 1), header, ..Column::default() }
+        Column { position: Some(column as u64 + 1), header, ..Column::default() }
     }
 
     /// Returns the text of a row, replacing invalid UTF-8.
@@ -540,11 +531,10 @@ impl<'a> Sheet<'a> {
 
     /// Returns the line and column of a cell, or the line of a whole row.
     pub fn line_and_column(&self, row: RowPlace, column: Option<usize>) -> (u64, Option<u64>) {
-        let column = column.filter(|column| named_cell(*column).is_none());
+        let column = column.filter(|column| virtual_slot(*column).is_none());
         if self.part.is_some() {
             // In a workbook, users see columns rather than character offsets.
-            let column = column.map(|column| u64::try_from(column).unwrap_or(u64::MAX).saturating_add(1));
-            return (row.line, column);
+            return (row.line, column.map(|column| column as u64 + 1));
         }
         let raw = &self.content[row.start..row.end];
         match column.and_then(|column| cell_place(raw, self.shape.delimiter, column)) {
@@ -590,12 +580,12 @@ impl<'a> Sheet<'a> {
     /// Returns the virtual column for a value taken from the file name.
     fn file_name_column(&self, cell: &FileCell, span: std::ops::Range<usize>, file: &TomlText) -> Result<usize, Error> {
         let text = cell.value_in_sheet(self.path, self.part).map_err(|message| file.error_at(span.clone(), message))?;
-        for (at, place) in self.named_cells.iter().enumerate() {
+        for (at, place) in self.virtual_columns.iter().enumerate() {
             if place.get_or_init(|| (cell.clone(), text.clone())).0 == *cell {
-                return Ok(NAMED_CELL - at);
+                return Ok(FIRST_VIRTUAL_COLUMN - at);
             }
         }
-        Err(file.error_at(span, msg!("too-many-path-columns", limit = self.named_cells.len())))
+        Err(file.error_at(span, msg!("too-many-path-columns", limit = self.virtual_columns.len())))
     }
 
     /// Returns the position of the column with this header. Fails if the header is duplicated.
@@ -636,7 +626,7 @@ impl<'a> Sheet<'a> {
             numbers: self.numbers,
             form: self.form,
             merged: &[],
-            named_cells: &self.named_cells,
+            virtual_columns: &self.virtual_columns,
         }
     }
 
@@ -671,7 +661,7 @@ impl<'a> Sheet<'a> {
         let before = String::from_utf8_lossy(&raw[..span.start]).len();
         let inside = String::from_utf8_lossy(&raw[span]).len();
         let mut spot = Spot::in_text(&text, before..before + inside);
-        spot.line += line_number(row.line).saturating_sub(1);
+        spot.line += usize::try_from(row.line).unwrap_or(usize::MAX).saturating_sub(1);
         spot.cell = self.cell_name(row, column);
         spot
     }
@@ -679,8 +669,8 @@ impl<'a> Sheet<'a> {
     /// Returns the sheet and reference of a cell or row, or `None` if the file is not a workbook.
     pub fn cell_name(&self, row: RowPlace, column: Option<usize>) -> Option<String> {
         let part = self.part?;
-        Some(match column.filter(|column| named_cell(*column).is_none()) {
-            Some(column) => format!("{part}!{}", reference(row.line - 1, u64::try_from(column).unwrap_or(u64::MAX))),
+        Some(match column.filter(|column| virtual_slot(*column).is_none()) {
+            Some(column) => format!("{part}!{}", reference(row.line - 1, column as u64)),
             None => format!("{part}!{}", row.line),
         })
     }
@@ -726,10 +716,6 @@ fn strip_bom(bytes: &Bytes) -> Result<&[u8], Error> {
 
 pub(crate) fn line_ends(bytes: &[u8]) -> u64 {
     memchr::memchr_iter(b'\n', bytes).count() as u64
-}
-
-fn line_number(line: u64) -> usize {
-    usize::try_from(line).unwrap_or(usize::MAX)
 }
 
 fn list<'a>(names: impl Iterator<Item = &'a str>) -> String {

@@ -46,11 +46,11 @@ const REPORTING_WORDS: [&str; 16] = [
     "саналды",
 ];
 
-/// Number words and filler words that may accompany the words above.
-const FILLER_WORDS: [&str; 24] = [
-    "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "for", "up", "to", "of", "out", "no",
-    "not", "more", "than", "be", "any", "polling", "places", "fully", "из",
-];
+const NUMBER_WORDS: [&str; 9] = ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
+
+/// Filler words that may accompany the words above.
+const FILLER_WORDS: [&str; 15] =
+    ["for", "up", "to", "of", "out", "no", "not", "more", "than", "be", "any", "polling", "places", "fully", "из"];
 
 /// Returns the title of a contest after reading `line`, given the title `above` it.
 ///
@@ -60,7 +60,7 @@ pub fn titled(above: &str, line: &str) -> String {
     let line = line.trim();
     let lower = line.to_lowercase();
     let words: Vec<&str> = lower.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
-    let is_number = |word: &str| word.bytes().all(|byte| byte.is_ascii_digit()) || FILLER_WORDS[..9].contains(&word);
+    let is_number = |word: &str| word.bytes().all(|byte| byte.is_ascii_digit()) || NUMBER_WORDS.contains(&word);
     let numbers = words.iter().filter(|word| is_number(word)).count();
     let consists_of = |keywords: &[&str]| {
         words.iter().any(|word| keywords.contains(word))
@@ -79,12 +79,13 @@ pub fn titled(above: &str, line: &str) -> String {
 
 /// Parses the number of votes per voter from a title such as `Council (Vote for 3)`.
 pub fn votes_in(title: &str) -> Option<u64> {
-    const WORDS: [&str; 9] = ["one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
     let title = title.to_lowercase();
     let rest = ["vote for ", "up to "].iter().find_map(|prefix| Some(&title[title.find(prefix)? + prefix.len()..]))?;
     let mut words = rest.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).take(4);
     words.find_map(|word| {
-        word.parse().ok().or_else(|| (1..).zip(WORDS).find(|(_, other)| *other == word).map(|(number, _)| number))
+        word.parse()
+            .ok()
+            .or_else(|| (1..).zip(NUMBER_WORDS).find(|(_, other)| *other == word).map(|(number, _)| number))
     })
 }
 

@@ -6,9 +6,10 @@
 //! their numbers are hashed instead.
 
 use std::sync::atomic::{AtomicU64, Ordering};
-use std::sync::{Mutex, OnceLock, PoisonError};
+use std::sync::{Mutex, OnceLock};
 
 use super::view::Cell;
+use crate::lock;
 
 /// The number of ballot numbers per page.
 pub(super) const PAGE_LEN: u64 = 1 << 16;
@@ -165,27 +166,26 @@ impl Series {
         let Some(page) = self.page(word / WORDS_PER_PAGE as u64, true) else { return false };
         #[expect(clippy::cast_possible_truncation, reason = "below 1024")]
         let at = (word % WORDS_PER_PAGE as u64) as usize;
-        page.lock().unwrap_or_else(PoisonError::into_inner).mark(at, seen, duplicates, budget)
+        lock(page).mark(at, seen, duplicates, budget)
     }
 
     /// Marks numbers given as offsets within `page`. Returns `false` if they must be hashed instead.
     pub(super) fn mark_batch(&self, page: u64, numbers: &[u16], budget: &Budget) -> bool {
-        let Some(page) = self.page(page, true) else { return false };
-        let mut page = page.lock().unwrap_or_else(PoisonError::into_inner);
-        page.mark_batch(numbers, budget)
+        self.page(page, true).is_some_and(|page| lock(page).mark_batch(numbers, budget))
     }
 
     /// Returns `true` if `number` was seen more than once.
     pub(super) fn is_duplicate(&self, number: u64) -> bool {
         let Some(page) = self.page(number / PAGE_LEN, false) else { return false };
-        let page = page.lock().unwrap_or_else(PoisonError::into_inner);
-        page.duplicates.as_ref().is_some_and(|bits| is_set(bits, number))
+        let page = lock(page);
+        let word = (number / 64 % WORDS_PER_PAGE as u64) as usize;
+        page.duplicates.as_ref().is_some_and(|bits| bits[word] & (1 << (number % 64)) != 0)
     }
 
     /// Returns `true` if any number was seen more than once.
     pub(super) fn has_duplicates(&self) -> bool {
-        let pages = self.chunks.iter().filter_map(OnceLock::get).flatten();
-        pages.into_iter().any(|page| page.lock().unwrap_or_else(PoisonError::into_inner).duplicates.is_some())
+        let mut pages = self.chunks.iter().filter_map(OnceLock::get).flatten();
+        pages.any(|page| lock(page).duplicates.is_some())
     }
 
     fn page(&self, page: u64, create: bool) -> Option<&Mutex<Page>> {
@@ -198,18 +198,6 @@ impl Series {
         };
         pages.get(usize::try_from(page % PAGES_PER_CHUNK).ok()?)
     }
-}
-
-/// Returns `true` if the bit for `number` is set in its page.
-fn is_set(bits: &Bits, number: u64) -> bool {
-    let (word, mask) = bit_position(number);
-    bits[word] & mask != 0
-}
-
-/// Returns the index of the word for `number` within its page, and the mask of its bit.
-fn bit_position(number: u64) -> (usize, u64) {
-    let word = (number / 64 % WORDS_PER_PAGE as u64) as usize;
-    (word, 1 << (number % 64))
 }
 
 /// A ballot number split into a text prefix and trailing digits.
@@ -238,7 +226,6 @@ impl<'t> ParsedNumber<'t> {
 
 /// Parses the last `digits` bytes of a cell (at most 16) as a decimal number. Returns `None` if any is not a digit.
 #[inline(always)]
-#[expect(clippy::inline_always, reason = "the hot path of numbered ballots")]
 pub(super) fn parse_trailing_digits(cell: Cell, digits: usize) -> Option<u64> {
     let (high, low) = cell.tail();
     let (low_digits, high_digits) = (digits.min(8), digits.saturating_sub(8));
@@ -251,7 +238,6 @@ pub(super) fn parse_trailing_digits(cell: Cell, digits: usize) -> Option<u64> {
 
 /// Parses the last two bytes of a cell. Returns `None` unless both are digits.
 #[inline(always)]
-#[expect(clippy::inline_always, reason = "the hot path of numbered ballots")]
 pub(super) fn parse_two_digits(cell: Cell) -> Option<u64> {
     let values = cell.tail().1 >> 48 ^ 0x3030;
     let digits = (values.wrapping_add(0x7676) | values) & 0x8080 == 0;
@@ -260,7 +246,6 @@ pub(super) fn parse_two_digits(cell: Cell) -> Option<u64> {
 
 /// Parses the last `digits` (1 to 8) of eight bytes as a decimal number.
 #[inline(always)]
-#[expect(clippy::inline_always, reason = "the hot path of numbered ballots")]
 fn parse_eight_digits(bytes: u64, digits: usize) -> Option<u64> {
     let values = (bytes ^ 0x3030_3030_3030_3030) & (u64::MAX << (64 - 8 * digits));
     if (values.wrapping_add(0x7676_7676_7676_7676) | values) & 0x8080_8080_8080_8080 != 0 {

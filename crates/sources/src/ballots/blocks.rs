@@ -9,6 +9,7 @@ use std::ops::Range;
 use crate::cells::row_endings;
 
 use super::error::Error;
+use super::pass::Pass;
 use super::records::next_record;
 use super::scanner::{Carry, Instructions, Span, WORD, index};
 use super::source::{HEADROOM, RawBlock};
@@ -54,24 +55,17 @@ pub(super) struct BlockReader {
     pub bytes: u64,
 }
 
-/// The CSV format of an input, and the instructions used to scan it.
-#[derive(Clone, Copy)]
-pub(super) struct Format {
-    pub delimiter: u8,
-    pub header_rows: u64,
-    pub instructions: Instructions,
-}
-
 impl BlockReader {
-    /// Creates a reader for an input that must start with `expected_prefix`.
-    pub(super) fn new(name: &str, input: usize, format: Format, expected_prefix: Vec<u8>) -> Self {
+    /// Creates a reader for the input with this index.
+    pub(super) fn new(pass: &Pass, input: usize) -> Self {
+        let (delimiter, headers_left) = pass.formats[input];
         Self {
-            name: name.to_owned(),
+            name: pass.inputs[input].name.clone(),
             input,
-            delimiter: format.delimiter,
-            instructions: format.instructions,
-            headers_left: format.header_rows,
-            expected_prefix,
+            delimiter,
+            instructions: pass.instructions,
+            headers_left,
+            expected_prefix: pass.inputs[input].prefix.clone(),
             blocks: 0,
             next_index: 0,
             carried: Vec::new(),
@@ -84,8 +78,8 @@ impl BlockReader {
     /// no rows.
     pub(super) fn next_block(&mut self, raw: RawBlock, last: bool) -> Result<Block, Error> {
         if self.too_long {
-            // The line number is filled in once the preceding blocks have been counted.
-            return Err(Error::RowTooLong { input: self.name.clone(), line: 0, limit: ROW_LIMIT });
+            // `line` holds the input index until the preceding blocks have been counted.
+            return Err(Error::RowTooLong { input: self.name.clone(), line: self.input as u64, limit: ROW_LIMIT });
         }
         let RawBlock { mut data, read, quoted } = raw;
         if self.blocks == 0 {
@@ -119,7 +113,8 @@ impl BlockReader {
         } else if self.next_index == 0 && end - from < 3 {
             from
         } else if quoted || memchr::memchr(b'"', &self.carried).is_some() {
-            self.find_rows_end(&data, text, end)
+            self.find_rows_end_simd(&data, text, end)
+                .unwrap_or_else(|| find_rows_end_scalar(&data, text, end, self.delimiter))
         } else {
             last_line_end(&data, text, end).unwrap_or(text)
         };
@@ -143,13 +138,6 @@ impl BlockReader {
         Ok(block)
     }
 
-    /// Returns the end of the last complete row in `data[from..end]`, or `from` if there is none. The range contains a
-    /// quote and starts at the start of a record.
-    fn find_rows_end(&self, data: &[u8], from: usize, end: usize) -> usize {
-        let rows_end = self.find_rows_end_simd(data, from, end);
-        rows_end.unwrap_or_else(|| find_rows_end_scalar(data, from, end, self.delimiter))
-    }
-
     /// Finds the end of the last complete row with the SIMD scanner. Returns `None` on a stray quote or a lone carriage
     /// return.
     fn find_rows_end_simd(&self, data: &[u8], from: usize, end: usize) -> Option<usize> {
@@ -169,8 +157,8 @@ impl BlockReader {
             if found.stray_quote || found.lone_cr {
                 return None;
             }
-            let ends = positions[..found.separators].iter().rev().map(|position| at + usize::from(*position));
-            if let Some(feed) = ends.into_iter().find(|position| data[*position] == b'\n') {
+            let mut ends = positions[..found.separators].iter().rev().map(|position| at + usize::from(*position));
+            if let Some(feed) = ends.find(|position| data[*position] == b'\n') {
                 rows_end = feed + 1;
             }
             at = to;
@@ -193,11 +181,6 @@ impl BlockReader {
         }
         at
     }
-}
-
-/// Counts the line feeds in `bytes`.
-pub(super) fn count_lines(bytes: &[u8]) -> u64 {
-    memchr::memchr_iter(b'\n', bytes).count() as u64
 }
 
 /// Returns the offset after the last line ending. A carriage return counts only if there is no line feed, and never as

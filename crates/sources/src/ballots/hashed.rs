@@ -11,6 +11,7 @@ use foldhash::quality::RandomState;
 
 use super::error::Error;
 use super::scratch_file;
+use crate::lock;
 
 /// The number of shards. Hashes are sharded by their low bits so that each shard can be sorted in cache.
 pub(super) const SHARD_COUNT: usize = 64;
@@ -67,7 +68,7 @@ impl Hashes {
 
     /// Moves `hashes` into the given shard.
     pub(super) fn add(&self, shard: usize, hashes: &mut Vec<u64>) -> Result<(), Error> {
-        let Shard { in_memory, spilled } = &mut *self.shards[shard].lock().unwrap_or_else(PoisonError::into_inner);
+        let Shard { in_memory, spilled } = &mut *lock(&self.shards[shard]);
         in_memory.append(hashes);
         if in_memory.len() <= self.max_in_memory {
             return Ok(());

@@ -23,6 +23,7 @@
 //! - `lines` and `seen` expose the scanner and the duplicate check to other readers.
 
 #![warn(clippy::missing_errors_doc)]
+#![expect(clippy::inline_always, reason = "the hot loops need it, also to use their callers' target features")]
 
 mod bitmap;
 mod blocks;

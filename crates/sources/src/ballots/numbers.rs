@@ -14,6 +14,7 @@ use super::hashed::{Hashes, SHARD_COUNT, hash, shard_index};
 use super::page_buffers::{Batch, PageBuffers};
 use super::settings::Settings;
 use super::view::{Cell, Prefix};
+use crate::lock;
 
 /// The maximum number of series stored as bitmaps. Numbers in additional series are hashed.
 const MAX_SERIES: usize = 256;
@@ -40,7 +41,7 @@ impl NumberSet {
 
     /// Returns the series of a number, creating it if necessary. Returns `None` if there are too many series.
     fn series(&self, contest: usize, parsed: &ParsedNumber) -> Option<Arc<Series>> {
-        let SeriesRegistry { all, indices } = &mut *self.series.lock().unwrap_or_else(PoisonError::into_inner);
+        let SeriesRegistry { all, indices } = &mut *lock(&self.series);
         let indices = indices.entry((contest, parsed.digits)).or_default();
         if let Some(index) = indices.get(parsed.prefix) {
             return all.get(*index).cloned();
@@ -111,7 +112,6 @@ impl SeriesCursor {
 
     /// Parses a cell that differs from the previous number only in its last two digits.
     #[inline(always)]
-    #[expect(clippy::inline_always, reason = "the hot path of numbered ballots")]
     fn parse_near(&self, contest: usize, cell: Cell) -> Option<u64> {
         if self.stem.length != cell.length() || self.contest != contest || !self.stem.prefix.matches(cell) {
             return None;
@@ -126,7 +126,6 @@ impl SeriesCursor {
 
     /// Parses a cell as a number of this series.
     #[inline(always)]
-    #[expect(clippy::inline_always, reason = "the hot path of shuffled files")]
     fn parse(&mut self, contest: usize, cell: Cell) -> Option<u64> {
         if !self.may_match(contest, cell) {
             return None;
@@ -188,17 +187,9 @@ impl<'l> Marker<'l> {
         }
     }
 
-    /// Returns the index of the buffered word for `number`, and the mask of its bit.
     #[inline(always)]
-    #[expect(clippy::inline_always, reason = "the hot path of numbered ballots")]
-    fn bit_position(number: u64) -> (usize, u64) {
-        ((number / 64) as usize % BUFFERED_WORDS, 1 << (number % 64))
-    }
-
-    #[inline(always)]
-    #[expect(clippy::inline_always, reason = "the hot path of numbered ballots")]
     fn mark(&mut self, number: u64) {
-        let (at, bit) = Self::bit_position(number);
+        let (at, bit) = ((number / 64) as usize % BUFFERED_WORDS, 1 << (number % 64));
         if self.words[at].number != number / 64 {
             self.flush(at);
             self.words[at].number = number / 64;
@@ -307,7 +298,6 @@ impl<'l> Marker<'l> {
 
     /// Marks a number of the current series, and returns `false` if it is none.
     #[inline(always)]
-    #[expect(clippy::inline_always, reason = "the hot path of numbered ballots")]
     pub(super) fn try_mark(&mut self, contest: usize, cell: Cell) -> bool {
         if let Some(number) = self.cursor.parse_near(contest, cell) {
             self.mark(number);
@@ -345,17 +335,13 @@ impl<'l> Marker<'l> {
             return false;
         };
         let ParsedNumber { prefix, digits, number } = parsed;
-        let length = text.len();
-        let (prefix, stem) = (Prefix::new(prefix), Stem::empty());
         self.push_series(SeriesCursor {
             series: Some(series),
             contest,
-            length,
-            prefix,
+            length: text.len(),
+            prefix: Prefix::new(prefix),
             digits,
-            stem,
-            base: u64::MAX,
-            jumps: 0,
+            ..SeriesCursor::empty()
         });
         self.mark(number);
         true

@@ -41,7 +41,6 @@ const NO_BATCH: u32 = u32::MAX;
 impl PageBuffers {
     /// Buffers a number, and returns a batch if one is ready to be marked.
     #[inline(always)]
-    #[expect(clippy::inline_always, reason = "the hot path of shuffled files")]
     #[expect(clippy::cast_possible_truncation, reason = "offsets within a page fit in 16 bits")]
     pub(super) fn push(&mut self, number: u64) -> Option<Batch> {
         let (page, offset) = (number / PAGE_LEN, (number % PAGE_LEN) as u16);

@@ -1,10 +1,7 @@
 //! A single multi-threaded pass over all inputs.
 
-use super::blocks::{Block, BlockReader, Format};
 use super::error::Error;
-use super::pipeline;
 use super::scanner::Instructions;
-use super::schedule::{InputStats, OpenedInput, RunOptions};
 use super::settings::{Content, Input, Settings};
 use super::source::Source;
 
@@ -14,41 +11,29 @@ pub(super) struct Pass {
     pub instructions: Instructions,
     pub inputs: Vec<Input>,
     /// The delimiter and number of header rows of each input.
-    formats: Vec<(u8, u64)>,
+    pub formats: Vec<(u8, u64)>,
 }
 
 impl Pass {
     pub(super) fn new(inputs: Vec<Input>, formats: Vec<(u8, u64)>, settings: &Settings) -> Self {
-        Self { settings: settings.clone(), instructions: Instructions::detect(settings.scanner), inputs, formats }
-    }
-
-    fn open(&self, input: usize) -> Result<OpenedInput, Error> {
-        let Input { name, content, prefix } = &self.inputs[input];
-        let bytes = match content {
-            Content::File(path) => Source::open(path),
-            Content::Open(open) => open().map(Source::Stream),
-        };
-        let bytes = bytes.map_err(|source| Error::Read { input: name.clone(), source })?;
-        let (delimiter, header_rows) = self.formats[input];
-        let format = Format { delimiter, header_rows, instructions: self.instructions };
-        Ok(OpenedInput { name: name.clone(), bytes, reader: BlockReader::new(name, input, format, prefix.clone()) })
-    }
-
-    /// Passes every block to `visit`, together with the per-thread state created by `init`. `visit` returns the number
-    /// of line feeds in the block.
-    pub(super) fn run<C: Send>(
-        &self,
-        progress: &(dyn Fn(u64) + Sync),
-        init: impl Fn() -> C + Sync,
-        visit: impl Fn(&mut C, &Block) -> Result<u64, Error> + Sync,
-    ) -> Result<(Vec<InputStats>, Vec<C>), Error> {
-        let settings = &self.settings;
         let threads = match settings.threads {
             0 => std::thread::available_parallelism().map_or(1, std::num::NonZero::get),
             threads => threads,
         };
-        let options = RunOptions { threads, block_size: settings.block_size.max(1), digest: settings.digest };
-        pipeline::run(self.inputs.len(), options, &|input| self.open(input), progress, init, visit)
+        let settings = Settings { threads, block_size: settings.block_size.max(1), ..*settings };
+        Self { instructions: Instructions::detect(settings.scanner), settings, inputs, formats }
+    }
+
+    pub(super) fn open(&self, input: usize) -> Result<Source, Error> {
+        let source = match &self.inputs[input].content {
+            Content::File(path) => Source::open(path),
+            Content::Open(open) => open().map(Source::Stream),
+        };
+        source.map_err(|source| self.read_error(input, source))
+    }
+
+    pub(super) fn read_error(&self, input: usize, source: std::io::Error) -> Error {
+        Error::Read { input: self.inputs[input].name.clone(), source }
     }
 }
 

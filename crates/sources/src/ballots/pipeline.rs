@@ -12,9 +12,11 @@ use std::sync::{Condvar, Mutex, MutexGuard, PoisonError};
 
 use sha2::Digest;
 
-use super::blocks::Block;
+use super::blocks::{Block, BlockReader};
 use super::error::Error;
-use super::schedule::{InputStats, Job, OpenedInput, RunOptions, State};
+use super::pass::Pass;
+use super::schedule::{InputStats, Job, State};
+use crate::lock;
 
 /// The number of times an idle thread spins before it sleeps, which takes some tens of microseconds.
 const SPIN_LIMIT: usize = 1000;
@@ -27,30 +29,25 @@ struct Shared<'a> {
     /// The number of bytes read.
     bytes_read: AtomicU64,
     wake: Condvar,
-    options: RunOptions,
-    open: &'a (dyn Fn(usize) -> Result<OpenedInput, Error> + Sync),
+    pass: &'a Pass,
     progress: &'a (dyn Fn(u64) + Sync),
 }
 
-/// Passes every block of `input_count` inputs to `count`. `init` creates each thread's state, and `count` returns
-/// the number of line feeds in a block.
-/// Returns the statistics of each input and the final state of each thread.
+/// Passes every block of the inputs to `count`. `init` creates each thread's state, and `count` returns the number of
+/// line feeds in a block. Returns the statistics of each input and the final state of each thread.
 pub(super) fn run<C: Send>(
-    input_count: usize,
-    options: RunOptions,
-    open: &(dyn Fn(usize) -> Result<OpenedInput, Error> + Sync),
+    pass: &Pass,
     progress: &(dyn Fn(u64) + Sync),
     init: impl Fn() -> C + Sync,
     count: impl Fn(&mut C, &Block) -> Result<u64, Error> + Sync,
 ) -> Result<(Vec<InputStats>, Vec<C>), Error> {
-    let threads = options.threads.max(1);
+    let threads = pass.settings.threads;
     let shared = Shared {
-        state: Mutex::new(State::new(input_count, threads)),
+        state: Mutex::new(State::new(pass.inputs.len(), &pass.settings)),
         jobs_done: AtomicUsize::new(0),
         bytes_read: AtomicU64::new(0),
         wake: Condvar::new(),
-        options: RunOptions { threads, ..options },
-        open,
+        pass,
         progress,
     };
     let work = |worker: usize| {
@@ -62,12 +59,9 @@ pub(super) fn run<C: Send>(
     let counters = std::thread::scope(|scope| {
         let others: Vec<_> = (1..threads).map(|worker| scope.spawn(move || work(worker))).collect();
         let mut counters = vec![work(0)];
-        for other in others {
-            match other.join() {
-                Ok(counter) => counters.push(counter),
-                Err(panic) => std::panic::resume_unwind(panic),
-            }
-        }
+        counters.extend(
+            others.into_iter().map(|other| other.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))),
+        );
         counters
     });
     let mut state = shared.state.into_inner().unwrap_or_else(PoisonError::into_inner);
@@ -96,7 +90,7 @@ impl Drop for PanicGuard<'_> {
 
 impl Shared<'_> {
     fn lock(&self) -> MutexGuard<'_, State> {
-        self.state.lock().unwrap_or_else(PoisonError::into_inner)
+        lock(&self.state)
     }
 
     fn work(&self, worker: usize, count: &mut dyn FnMut(&Block) -> Result<u64, Error>) {
@@ -104,8 +98,7 @@ impl Shared<'_> {
         let mut state = self.lock();
         let mut has_spun = false;
         loop {
-            let job = state.next_job(worker, self.options);
-            match job {
+            match state.next_job(worker) {
                 Job::Wait if !has_spun => {
                     // Spin first: the awaited job usually finishes faster than a sleeping thread can wake.
                     let jobs_before = self.jobs_done.load(Ordering::Relaxed);
@@ -153,18 +146,18 @@ impl Shared<'_> {
     ) -> MutexGuard<'_, State> {
         match job {
             Job::Open(input) => {
-                let opened = (self.open)(input);
+                let opened = self.pass.open(input);
                 let mut state = self.lock();
                 state.opening -= 1;
                 match opened {
-                    Ok(opened) => state.on_opened(input, opened, self.options.digest),
+                    Ok(source) => state.on_opened(input, source, BlockReader::new(self.pass, input)),
                     Err(error) => state.fail(error),
                 }
                 state
             }
             Job::Fetch(input, index, mut bytes, buffer) => {
-                let size = self.options.block_size;
-                let fetched = bytes.fetch(index, size, buffer);
+                let size = self.pass.settings.block_size;
+                let fetched = bytes.fetch(index, size, buffer).map_err(|source| self.pass.read_error(input, source));
                 let read = fetched.as_ref().map_or(0, |fetched| fetched.read as u64);
                 (self.progress)(self.bytes_read.fetch_add(read, Ordering::Relaxed) + read);
                 let mut state = self.lock();
@@ -175,7 +168,7 @@ impl Shared<'_> {
                 let block = reader.next_block(fetched, last);
                 let mut state = self.lock();
                 state.stats[input].bytes = reader.bytes;
-                state.on_split(owner, (input, reader), block, self.options.digest, last);
+                state.on_split(owner, (input, reader), block, last);
                 state
             }
             Job::Digest(input, mut hasher, blocks) => {

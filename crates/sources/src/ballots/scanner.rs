@@ -97,7 +97,6 @@ struct Masks {
 
 /// Prefetches `slice[at]` into the cache, if it exists.
 #[inline(always)]
-#[expect(clippy::inline_always, reason = "one instruction")]
 pub(super) fn prefetch<T>(slice: &[T], at: usize) {
     #[cfg(target_arch = "x86_64")]
     if let Some(element) = slice.get(at) {
@@ -144,7 +143,6 @@ pub(super) fn index(
 
 /// Implements [`index`], generic over how a word is classified, quotes are tracked and positions are written.
 #[inline(always)]
-#[expect(clippy::inline_always, reason = "must be inlined to use the caller's target features")]
 fn index_with(
     data: &[u8],
     Span { from, to, origin }: Span,
@@ -238,7 +236,6 @@ fn equal_mask(bytes: u64, byte: u8) -> u64 {
 
 /// Writes the position of each set bit.
 #[inline(always)]
-#[expect(clippy::inline_always, reason = "must be compiled separately for each instruction set")]
 fn flatten(mut mask: u64, base: u16, out: &mut [u16; WORD]) {
     let mut written = 0;
     while mask != 0 && written + 4 <= WORD {

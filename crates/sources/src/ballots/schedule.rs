@@ -1,7 +1,6 @@
 //! The scheduler, which tracks progress and selects the next job for each thread of [`super::pipeline`].
 
 use std::collections::{BTreeMap, VecDeque};
-use std::io;
 use std::sync::Arc;
 
 use base16ct::lower::encode_string as hexadecimal;
@@ -9,21 +8,14 @@ use sha2::{Digest, Sha256};
 
 use super::blocks::{Block, BlockReader};
 use super::error::Error;
+use super::settings::Settings;
 use super::source::{RawBlock, Source};
 
 /// The maximum number of blocks hashed per job, after which their buffers are released.
 const DIGEST_BATCH_SIZE: usize = 2;
 
-/// An input that is ready to be read.
-pub(super) struct OpenedInput {
-    pub name: String,
-    pub bytes: Source,
-    pub reader: BlockReader,
-}
-
 /// The state of an input that is being processed.
 struct InputState {
-    name: String,
     /// The source, or `None` while a thread is using it.
     bytes: Option<Source>,
     /// The index of the next block to read.
@@ -53,17 +45,11 @@ pub(super) struct InputStats {
     pub lines: Vec<u64>,
 }
 
-/// The options for one run of the pipeline.
-#[derive(Clone, Copy)]
-pub(super) struct RunOptions {
-    pub threads: usize,
-    /// The block size in bytes.
-    pub block_size: usize,
-    pub digest: bool,
-}
-
 /// The scheduler state shared by all threads.
 pub(super) struct State {
+    threads: usize,
+    /// Whether the inputs are hashed.
+    digest: bool,
     /// The open, unfinished inputs and their indices.
     open: Vec<(usize, InputState)>,
     unopened: VecDeque<usize>,
@@ -116,8 +102,10 @@ impl InputState {
 
 impl State {
     /// Creates the initial state.
-    pub(super) fn new(inputs: usize, threads: usize) -> Self {
+    pub(super) fn new(inputs: usize, &Settings { threads, digest, .. }: &Settings) -> Self {
         Self {
+            threads,
+            digest,
             open: Vec::new(),
             unopened: (0..inputs).collect(),
             opening: 0,
@@ -133,23 +121,22 @@ impl State {
     }
 
     /// Registers a newly opened input.
-    pub(super) fn on_opened(&mut self, input: usize, opened: OpenedInput, digest: bool) {
+    pub(super) fn on_opened(&mut self, input: usize, source: Source, reader: BlockReader) {
         let input_state = InputState {
-            name: opened.name,
-            bytes: Some(opened.bytes),
+            bytes: Some(source),
             next: 0,
             last: None,
             ended: false,
             fetched: BTreeMap::new(),
-            reader: Some(opened.reader),
-            hasher: digest.then(Sha256::default),
+            reader: Some(reader),
+            hasher: self.digest.then(Sha256::default),
             digesting: false,
             undigested: VecDeque::new(),
         };
         self.open.push((input, input_state));
     }
 
-    pub(super) fn next_job(&mut self, worker: usize, options: RunOptions) -> Job {
+    pub(super) fn next_job(&mut self, worker: usize) -> Job {
         if self.stopped {
             return Job::End;
         }
@@ -182,7 +169,7 @@ impl State {
                     }
                 }
             }
-            if self.open.len() + self.opening < options.threads
+            if self.open.len() + self.opening < self.threads
                 && let Some(input) = self.unopened.pop_front()
             {
                 self.opening += 1;
@@ -205,7 +192,7 @@ impl State {
         worker: usize,
         (input, index): (usize, usize),
         bytes: Source,
-        fetched: io::Result<RawBlock>,
+        fetched: Result<RawBlock, Error>,
         size: usize,
     ) {
         // Discard the block if it is past an end of input that was found in the meantime.
@@ -228,10 +215,7 @@ impl State {
                 }
                 input_state.fetched.insert(index, (worker, fetched));
             }
-            Err(source) => {
-                let input = input_state.name.clone();
-                self.fail(Error::Read { input, source });
-            }
+            Err(error) => self.fail(error),
         }
     }
 
@@ -241,7 +225,6 @@ impl State {
         worker: usize,
         (input, reader): (usize, BlockReader),
         block: Result<Block, Error>,
-        digest: bool,
         last: bool,
     ) {
         let Some((_, input_state)) = self.open.iter_mut().find(|(open, _)| *open == input) else { return };
@@ -250,16 +233,11 @@ impl State {
                 input_state.reader = Some(reader);
                 input_state.ended = last;
                 let block = Arc::new(block);
-                if digest {
+                if self.digest {
                     input_state.undigested.push_back(Arc::clone(&block));
                 }
                 self.uncounted.push_back((worker, block));
                 self.close_if_complete(input);
-            }
-            Err(Error::RowTooLong { input: name, limit, .. }) => {
-                // The line number is computed after the preceding blocks are counted. Until then, `line` holds the
-                // input index.
-                self.fail(Error::RowTooLong { input: name, line: input as u64, limit });
             }
             Err(error) => self.fail(error),
         }

@@ -58,7 +58,6 @@ impl<'d> View<'d> {
 
     /// Returns the cell between two positions.
     #[inline(always)]
-    #[expect(clippy::inline_always, reason = "a few instructions on the hot path")]
     pub(super) fn cell(self, Bounds { before, after }: Bounds) -> Cell<'d> {
         Cell { view: self, start: FRONT_PADDING + 1 + usize::from(before), end: FRONT_PADDING + usize::from(after) }
     }
@@ -82,7 +81,6 @@ impl<'d> View<'d> {
 
     /// Loads `N` bytes at an index derived from a position.
     #[inline(always)]
-    #[expect(clippy::inline_always, reason = "two loads on the hot path")]
     fn load<const N: usize>(self, at: usize) -> &'d [u8; N] {
         // The compiler knows the range of a position and elides the bounds check.
         self.bytes.get(at..).and_then(|rest| rest.first_chunk()).unwrap_or(&[0; N])
@@ -100,7 +98,6 @@ pub(super) struct Cell<'d> {
 impl<'d> Cell<'d> {
     /// Returns the length in bytes.
     #[inline(always)]
-    #[expect(clippy::inline_always, reason = "one instruction on the hot path")]
     pub(super) fn length(self) -> usize {
         self.end.wrapping_sub(self.start)
     }
@@ -113,21 +110,18 @@ impl<'d> Cell<'d> {
 
     /// Returns the 16 bytes at the start of the cell, which may extend past its end.
     #[inline(always)]
-    #[expect(clippy::inline_always, reason = "two loads on the hot path")]
     pub(super) fn head(self) -> (u64, u64) {
         words(self.view.load(self.start))
     }
 
     /// Like [`Cell::head`], for up to 64 bytes.
     #[inline(always)]
-    #[expect(clippy::inline_always, reason = "a load on the hot path")]
     pub(super) fn load<const N: usize>(self) -> &'d [u8; N] {
         self.view.load(self.start)
     }
 
     /// Returns the 16 bytes before the end of the cell, which may begin before its start.
     #[inline(always)]
-    #[expect(clippy::inline_always, reason = "two loads on the hot path")]
     pub(super) fn tail(self) -> (u64, u64) {
         words(self.view.load(self.end.wrapping_sub(16)))
     }
@@ -168,10 +162,9 @@ impl<'d> Cell<'d> {
 
 /// Converts 16 bytes to two little-endian integers.
 #[inline(always)]
-#[expect(clippy::inline_always, reason = "two loads on the hot path")]
 fn words(bytes: &[u8; WIDTH]) -> (u64, u64) {
-    let [a0, a1, a2, a3, a4, a5, a6, a7, b0, b1, b2, b3, b4, b5, b6, b7] = *bytes;
-    (u64::from_le_bytes([a0, a1, a2, a3, a4, a5, a6, a7]), u64::from_le_bytes([b0, b1, b2, b3, b4, b5, b6, b7]))
+    let (halves, _) = bytes.as_chunks();
+    (u64::from_le_bytes(halves[0]), u64::from_le_bytes(halves[1]))
 }
 
 /// A prefix of up to [`WIDTH`] bytes, prepared for fast comparison.
@@ -197,7 +190,6 @@ impl Prefix {
 
     /// Returns `true` if `cell` starts with this prefix.
     #[inline(always)]
-    #[expect(clippy::inline_always, reason = "a few instructions on the hot path")]
     pub(super) fn matches(self, cell: Cell) -> bool {
         let (low, high) = cell.head();
         (low ^ self.bytes.0) & self.mask.0 | (high ^ self.bytes.1) & self.mask.1 == 0

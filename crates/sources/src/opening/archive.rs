@@ -5,7 +5,6 @@
 
 use std::collections::BTreeSet;
 use std::io::{self, BufReader, Cursor, Read, Seek, Take};
-use std::path::Path;
 
 use crate::input::InputPath;
 use flate2::Crc;
@@ -17,10 +16,10 @@ use zip::{CompressionMethod, ZipArchive};
 
 use super::bounded::Bounded;
 use super::digested::{Digest, Digested};
-use super::failure::{Failure, Unpacking, fail};
-use super::kind::{self, Kind};
+use super::failure::{Unpacking, stream_error};
+use super::kind::Kind;
 use super::workbook::Format;
-use super::{MOST_TEXT, OpenSettings, Opened, Seekable, decoded, explain, read_head, too_large};
+use super::{OpenSettings, Opened, Seekable, decoded, detect_kind, explain, read_whole, rewind, too_large};
 use crate::error::{Error, ErrorKind};
 use crate::folder::{digest, is_contained, matches};
 
@@ -35,7 +34,6 @@ pub(super) struct Archive {
 }
 
 /// A file in an archive.
-#[derive(Clone)]
 struct Member {
     name: String,
     start: u64,
@@ -48,10 +46,10 @@ struct Member {
 
 /// Reads the directory of an archive and rewinds it.
 pub(super) fn read_directory(name: &str, raw: &mut Box<dyn Seekable>) -> Result<Archive, Error> {
-    let mut zip = ZipArchive::new(&mut *raw).map_err(|error| broken(name, &error.to_string()))?;
+    let mut zip = ZipArchive::new(&mut *raw).map_err(damaged(name))?;
     let mut members = Vec::new();
     for index in 0..zip.len() {
-        let file = zip.by_index_raw(index).map_err(|error| broken(name, &error.to_string()))?;
+        let file = zip.by_index_raw(index).map_err(damaged(name))?;
         if file.is_dir() {
             continue;
         }
@@ -71,7 +69,7 @@ pub(super) fn read_directory(name: &str, raw: &mut Box<dyn Seekable>) -> Result<
         let message = msg!("zip-duplicate-member", twice);
         return Err(Error::new(ErrorKind::Broken, name, message).help(msg!("hint-ask-sender")));
     }
-    raw.rewind().map_err(|error| explain(name, error))?;
+    rewind(name, raw)?;
     let workbook = workbook_in(name, &members)?;
     Ok(Archive { members, workbook })
 }
@@ -101,6 +99,11 @@ fn member_name(raw: &[u8]) -> String {
     }
 }
 
+/// Returns a function that converts an error from reading the archive `name`.
+fn damaged<E: ToString>(name: &str) -> impl Fn(E) -> Error {
+    move |error| broken(name, &error.to_string())
+}
+
 fn broken(name: &str, why: &dyn ToMessage) -> Error {
     Error::new(ErrorKind::Broken, name, msg!("zip-damaged", why)).help(msg!("hint-get-file-again"))
 }
@@ -123,7 +126,7 @@ fn workbook_in(name: &str, members: &[Member]) -> Result<Option<Format>, Error> 
 impl Archive {
     /// Opens the selected member.
     pub(super) fn open(
-        self,
+        &self,
         name: &str,
         raw: Box<dyn Seekable>,
         most: u64,
@@ -147,17 +150,18 @@ impl Archive {
         }
         let (raw, stamp) = Digested::new(raw);
         let text: Box<dyn Read + Send> =
-            Box::new(Bounded::new(Unpacking::new(MemberReader::new(name, raw, &member)?, "zip"), most));
-        let read_as = ReadAs { container: Some("zip".to_owned()), part: Some(member.name), ..ReadAs::default() };
+            Box::new(Bounded::new(Unpacking::new(MemberReader::new(name, raw, member)?, "zip"), most));
+        let read_as =
+            ReadAs { container: Some("zip".to_owned()), part: Some(member.name.clone()), ..ReadAs::default() };
         decoded(name, text, read_as, stamp, wanted)
     }
 
     /// Returns the requested member, or the only one.
-    fn choose(&self, name: &str, wanted: &OpenSettings) -> Result<Member, Error> {
+    fn choose(&self, name: &str, wanted: &OpenSettings) -> Result<&Member, Error> {
         let asked = wanted.member.as_deref();
-        let found: Vec<&Member> = self.members.iter().filter(|member| is_meant(&member.name, wanted)).collect();
+        let found: Vec<&Member> = self.members.iter().filter(|member| is_selected(&member.name, wanted)).collect();
         if let [only] = found.as_slice() {
-            return Ok((*only).clone());
+            return Ok(only);
         }
         let listed = if found.is_empty() { self.members.iter().collect() } else { found.clone() };
         let mut list =
@@ -192,49 +196,33 @@ pub struct Members {
 impl Members {
     /// Returns the names of the candidate members, or `None` if the file is not an archive, is a workbook, or has only
     /// one candidate.
-    pub fn names(name: &str, path: &Path, wanted: &OpenSettings) -> Result<Option<Vec<String>>, Error> {
-        Self::names_in(name, &InputPath::on_disk(path), wanted)
-    }
-
-    /// Returns the names of the members, or `None` if the input is not an archive.
     pub fn names_in(name: &str, path: &InputPath, wanted: &OpenSettings) -> Result<Option<Vec<String>>, Error> {
         path.read_once(wanted, || Ok((Self::read_names(name, path, wanted)?, 0)))
     }
 
     fn read_names(name: &str, path: &InputPath, wanted: &OpenSettings) -> Result<Option<Vec<String>>, Error> {
         let mut raw = path.open().map_err(|error| explain(name, error))?;
-        if kind::detect(&read_head(name, &mut raw, kind::SIGNATURE_BYTES)?) != Kind::Zip {
+        if detect_kind(name, &mut raw)? != Kind::Zip {
             return Ok(None);
         }
-        raw.rewind().map_err(|error| explain(name, error))?;
+        rewind(name, &mut raw)?;
         let Archive { members, workbook } = read_directory(name, &mut raw)?;
-        let names = members.into_iter().map(|member| member.name).filter(|name| is_meant(name, wanted));
+        let names = members.into_iter().map(|member| member.name).filter(|name| is_selected(name, wanted));
         let names: Vec<String> = names.collect();
         Ok((workbook.is_none() && names.len() > 1).then_some(names))
     }
 
-    /// Loads an archive into memory, to read its files in sequence.
-    pub fn open(name: &str, path: &Path, wanted: &OpenSettings) -> Result<Self, Error> {
-        Self::open_input(name, &InputPath::on_disk(path), wanted)
-    }
-
-    /// Opens the archive at `path`. `name` is used in errors.
+    /// Loads an archive into memory, to read its files in sequence. `name` is used in errors.
     pub fn open_input(name: &str, path: &InputPath, wanted: &OpenSettings) -> Result<Self, Error> {
-        let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
-        let mut content = Vec::new();
-        let file = path.open().map_err(|error| explain(name, error))?;
-        file.take(most.saturating_add(1)).read_to_end(&mut content).map_err(|error| explain(name, error))?;
-        let length = u64::try_from(content.len()).unwrap_or(u64::MAX);
-        if length > most {
-            return Err(too_large(name, most));
-        }
+        let content = read_whole(name, path.open().map_err(|error| explain(name, error))?, wanted)?;
+        let length = content.len() as u64;
         let digest = Digest { sha256: digest(&content), length };
-        let mut zip = ZipArchive::new(Cursor::new(content)).map_err(|error| broken(name, &error.to_string()))?;
+        let mut zip = ZipArchive::new(Cursor::new(content)).map_err(damaged(name))?;
         let mut members = Vec::new();
         for index in 0..zip.len() {
-            let file = zip.by_index_raw(index).map_err(|error| broken(name, &error.to_string()))?;
+            let file = zip.by_index_raw(index).map_err(damaged(name))?;
             let member = member_name(file.name_raw());
-            if !file.is_dir() && is_meant(&member, wanted) {
+            if !file.is_dir() && is_selected(&member, wanted) {
                 members.push((index, member));
             }
         }
@@ -270,7 +258,7 @@ impl Members {
 }
 
 /// Returns whether a member matches the requested name.
-fn is_meant(member: &str, wanted: &OpenSettings) -> bool {
+fn is_selected(member: &str, wanted: &OpenSettings) -> bool {
     wanted.member.as_ref().map_or_else(|| !is_metadata(member), |pattern| matches(pattern, member))
 }
 
@@ -319,9 +307,7 @@ impl MemberReader {
     fn end(&mut self) -> io::Result<()> {
         self.ended = true;
         if (self.crc.sum(), self.length) != self.declared {
-            let message = msg!("zip-checksum-mismatch");
-            let help = msg!("hint-get-file-again");
-            return Err(fail(Failure::new(ErrorKind::Broken, message).help(help)));
+            return Err(stream_error(ErrorKind::Broken, msg!("zip-checksum-mismatch"), msg!("hint-get-file-again")));
         }
         let packed = match &mut self.unpacker {
             Unpacker::Stored(packed) => packed,
@@ -342,7 +328,7 @@ impl Read for MemberReader {
             Unpacker::Deflated(decoder) => decoder.read(buffer)?,
         };
         self.crc.update(&buffer[..read]);
-        self.length += u64::try_from(read).unwrap_or(u64::MAX);
+        self.length += read as u64;
         // A member that exceeds its declared length may be a zip bomb.
         if read == 0 || self.length > self.declared.1 {
             self.end()?;
@@ -353,15 +339,15 @@ impl Read for MemberReader {
 
 /// Rejects an archive whose members exceed the size limit, regardless of their declared lengths.
 pub(super) fn check_unpacked_size(name: &str, content: &[u8], most: u64) -> Result<(), Error> {
-    let mut zip = ZipArchive::new(Cursor::new(content)).map_err(|error| broken(name, &error.to_string()))?;
+    let mut zip = ZipArchive::new(Cursor::new(content)).map_err(damaged(name))?;
     let mut left = most;
     for index in 0..zip.len() {
-        let file = zip.by_index(index).map_err(|error| broken(name, &error.to_string()))?;
+        let file = zip.by_index(index).map_err(damaged(name))?;
         if file.size() > left {
             return Err(too_large(name, most));
         }
         let unpacked = io::copy(&mut file.take(left.saturating_add(1)), &mut io::sink());
-        let unpacked = unpacked.map_err(|error| broken(name, &error.to_string()))?;
+        let unpacked = unpacked.map_err(damaged(name))?;
         left = left.checked_sub(unpacked).ok_or_else(|| too_large(name, most))?;
     }
     Ok(())

@@ -2,7 +2,7 @@
 
 use std::io::{self, Read};
 
-use super::failure::{Failure, fail};
+use super::failure::stream_error;
 use crate::error::{Error, ErrorKind};
 use saylau_i18n::message::{Message, msg};
 
@@ -26,26 +26,20 @@ impl<R> Bounded<R> {
 impl<R: Read> Read for Bounded<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let read = self.inner.read(buffer)?;
-        let taken = u64::try_from(read).unwrap_or(u64::MAX);
-        match self.left.checked_sub(taken) {
-            Some(left) => {
-                self.left = left;
-                Ok(read)
-            }
-            None => Err(fail(failure(self.most))),
-        }
+        self.left = self.left.checked_sub(read as u64).ok_or_else(|| limit_exceeded(self.most))?;
+        Ok(read)
     }
 }
 
-/// Returns the failure for a stream that exceeds its limit.
-pub(super) fn failure(most: u64) -> Failure {
-    Failure::new(ErrorKind::TooLarge, message(most)).help(HELP)
+/// Returns the error for a stream that exceeds its limit.
+pub(super) fn limit_exceeded(most: u64) -> io::Error {
+    stream_error(ErrorKind::TooLarge, message(most), HELP)
 }
 
-/// Returns the failure for a stream with an endless row.
+/// Returns the error for a stream with an endless row.
 pub(crate) fn row_too_long() -> io::Error {
     let message = msg!("row-too-long", limit = super::MOST_TEXT);
-    fail(Failure::new(ErrorKind::TooLarge, message).help(msg!("hint-close-quote")))
+    stream_error(ErrorKind::TooLarge, message, msg!("hint-close-quote"))
 }
 
 fn message(most: u64) -> Message {

@@ -2,7 +2,7 @@
 
 use std::io::{self, Read};
 use std::sync::atomic::{AtomicBool, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, OnceLock};
 
 use base16ct::lower::encode_string as hexadecimal;
 use sha2::{Digest as _, Sha256};
@@ -18,22 +18,28 @@ pub struct Digest {
 
 /// A handle that receives a file's digest once the file has been fully read.
 #[derive(Clone, Default)]
-pub struct Stamp(Arc<(Mutex<Option<Digest>>, AtomicBool)>);
+pub struct Stamp(Arc<Shared>);
+
+#[derive(Default)]
+struct Shared {
+    digest: OnceLock<Digest>,
+    skips_hashing: AtomicBool,
+}
 
 impl Stamp {
     /// Creates a handle for a known digest.
     pub fn from_digest(digest: Digest) -> Self {
-        Self(Arc::new((Mutex::new(Some(digest)), AtomicBool::new(false))))
+        Self(Arc::new(Shared { digest: digest.into(), ..Shared::default() }))
     }
 
     /// Returns the digest, or `None` if the file has not been fully read.
     pub fn take(&self) -> Option<Digest> {
-        self.0.0.lock().unwrap_or_else(PoisonError::into_inner).clone()
+        self.0.digest.get().cloned()
     }
 
     /// Skips hashing. Unless the file has already been read, the digest is left empty and only the length is recorded.
     pub fn skip_digest(&self) {
-        self.0.1.store(true, Ordering::Relaxed);
+        self.0.skips_hashing.store(true, Ordering::Relaxed);
     }
 }
 
@@ -58,16 +64,15 @@ impl Read for Digested {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         let read = self.source.read(buffer)?;
         if let Some(hasher) = &mut self.hasher {
-            let is_wanted = !self.stamp.0.1.load(Ordering::Relaxed);
+            let is_wanted = !self.stamp.0.skips_hashing.load(Ordering::Relaxed);
             if is_wanted {
                 hasher.update(&buffer[..read]);
             }
-            self.length += u64::try_from(read).unwrap_or(u64::MAX);
+            self.length += read as u64;
             if read == 0 && !buffer.is_empty() {
                 let sha256 =
                     self.hasher.take().filter(|_| is_wanted).map_or_default(|hasher| hexadecimal(&hasher.finalize()));
-                let digest = Digest { sha256, length: self.length };
-                *self.stamp.0.0.lock().unwrap_or_else(PoisonError::into_inner) = Some(digest);
+                self.stamp.0.digest.get_or_init(|| Digest { sha256, length: self.length });
             }
         }
         Ok(read)

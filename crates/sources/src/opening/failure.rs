@@ -1,6 +1,5 @@
 //! Carries a stream error inside [`std::io::Error`] up to the code that knows the file name.
 
-use std::fmt;
 use std::io::{self, Read};
 
 use crate::error::{Error, ErrorKind};
@@ -8,54 +7,25 @@ use crate::folder::cannot_read;
 use saylau_i18n::message::{Message, msg};
 
 /// An error in a stream.
-#[derive(Debug)]
-pub(super) struct Failure {
+#[derive(Debug, thiserror::Error)]
+#[error("{message}")]
+struct Failure {
     kind: ErrorKind,
     message: Message,
-    help: Option<Message>,
+    help: Message,
 }
 
-impl Failure {
-    /// Creates a failure without a location.
-    pub(super) fn new(kind: ErrorKind, message: Message) -> Self {
-        Self { kind, message, help: None }
-    }
-
-    /// Sets the suggested remedy.
-    pub(super) fn help(mut self, help: Message) -> Self {
-        self.help = Some(help);
-        self
-    }
-}
-
-impl fmt::Display for Failure {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.message.fmt(f)
-    }
-}
-
-impl std::error::Error for Failure {}
-
-/// Wraps the failure in an I/O error.
-pub(super) fn fail(failure: Failure) -> io::Error {
-    io::Error::other(failure)
+/// Creates an I/O error that [`explain`] converts to an [`Error`] with this kind, message and remedy.
+pub(super) fn stream_error(kind: ErrorKind, message: Message, help: Message) -> io::Error {
+    io::Error::other(Failure { kind, message, help })
 }
 
 /// Converts a stream's I/O error into an error about the named file.
 pub fn explain(name: &str, error: io::Error) -> Error {
-    let error = match error.downcast::<Error>() {
-        Ok(error) => return error,
-        Err(error) => error,
-    };
-    let failure = match error.downcast::<Failure>() {
-        Ok(failure) => failure,
-        Err(error) => return cannot_read(name, &error),
-    };
-    let error = Error::new(failure.kind, name, failure.message);
-    match failure.help {
-        Some(help) => error.help(help),
-        None => error,
-    }
+    error.downcast::<Error>().unwrap_or_else(|error| match error.downcast() {
+        Ok(Failure { kind, message, help }) => Error::new(kind, name, message).help(help),
+        Err(error) => cannot_read(name, &error),
+    })
 }
 
 /// A decompressor whose errors name the compression format.
@@ -79,16 +49,11 @@ impl<R: Read> Read for Unpacking<R> {
             if is_ours || error.raw_os_error().is_some() || error.kind() == io::ErrorKind::Interrupted {
                 return error;
             }
-            fail(broken(self.what, &error))
+            let message = match error.kind() {
+                io::ErrorKind::UnexpectedEof => msg!("data-truncated", what = self.what),
+                _ => msg!("data-damaged", what = self.what, error),
+            };
+            stream_error(ErrorKind::Broken, message, msg!("hint-get-file-again"))
         })
     }
-}
-
-/// Returns the error for corrupt compressed data.
-pub(super) fn broken(what: &str, error: &io::Error) -> Failure {
-    let message = match error.kind() {
-        io::ErrorKind::UnexpectedEof => msg!("data-truncated", what),
-        _ => msg!("data-damaged", what, error),
-    };
-    Failure::new(ErrorKind::Broken, message).help(msg!("hint-get-file-again"))
 }

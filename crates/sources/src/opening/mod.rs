@@ -20,7 +20,6 @@ mod workbook;
 mod zstd;
 
 use std::io::{self, Cursor, Read};
-use std::path::Path;
 use std::sync::Arc;
 
 use saylau_i18n::message::{Message, msg};
@@ -92,6 +91,18 @@ impl Default for OpenSettings {
     }
 }
 
+impl OpenSettings {
+    /// Returns the limit on a text that is held in memory.
+    pub(crate) fn max_text_bytes(&self) -> u64 {
+        self.max_bytes.unwrap_or(MOST_TEXT)
+    }
+
+    /// Returns these settings with that limit applied to streams too.
+    pub(crate) fn limited(&self) -> Self {
+        Self { max_bytes: Some(self.max_text_bytes()), ..self.clone() }
+    }
+}
+
 /// A file's text in memory.
 pub(crate) struct Text {
     /// UTF-8, possibly with a byte order mark. Invalid rows are left for the row reader to detect.
@@ -123,8 +134,8 @@ pub(crate) fn has_parts(head: &[u8]) -> bool {
 
 /// Opens a file whose bytes are in memory.
 pub(crate) fn whole(name: &str, raw: Vec<u8>, wanted: &OpenSettings, books: &Workbooks) -> Result<Text, Error> {
-    let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
-    let length = u64::try_from(raw.len()).unwrap_or(u64::MAX);
+    let most = wanted.max_text_bytes();
+    let length = raw.len() as u64;
     if kind::detect(&raw) == Kind::Text {
         reject_part_options(name, wanted)?;
         if length > most {
@@ -134,21 +145,8 @@ pub(crate) fn whole(name: &str, raw: Vec<u8>, wanted: &OpenSettings, books: &Wor
         if encoding.is_utf8() && json_lines::keys(head, false).is_none() && !json_lines::is_array(head) {
             return Ok(Text { content: raw, read_as: None });
         }
-        return read_all(name, Box::new(Cursor::new(raw)), length, wanted, books);
     }
-    let raw: Arc<[u8]> = raw.into();
-    read_all(name, Box::new(Cursor::new(raw)), length, wanted, books)
-}
-
-fn read_all(
-    name: &str,
-    raw: Box<dyn Seekable>,
-    length: u64,
-    wanted: &OpenSettings,
-    books: &Workbooks,
-) -> Result<Text, Error> {
-    let bound = OpenSettings { max_bytes: Some(wanted.max_bytes.unwrap_or(MOST_TEXT)), ..wanted.clone() };
-    let mut opened = from_seekable(name, raw, length, &bound, books)?;
+    let mut opened = from_seekable(name, Box::new(Cursor::new(raw)), length, &wanted.limited(), books)?;
     let mut content = Vec::new();
     opened.text.read_to_end(&mut content).map_err(|error| explain(name, error))?;
     Ok(Text { content, read_as: opened.read_as })
@@ -157,29 +155,18 @@ fn read_all(
 /// Reads the whole text of an opened file, up to the in-memory limit.
 pub fn read_whole(name: &str, text: impl Read, wanted: &OpenSettings) -> Result<Vec<u8>, Error> {
     let mut content = Vec::new();
-    let mut text = Bounded::new(text, wanted.max_bytes.unwrap_or(MOST_TEXT));
+    let mut text = Bounded::new(text, wanted.max_text_bytes());
     text.read_to_end(&mut content).map_err(|error| explain(name, error))?;
     Ok(content)
 }
 
-/// Opens a file for reading as a stream.
-pub fn stream(name: &str, path: &Path, wanted: &OpenSettings) -> Result<Opened, Error> {
-    InputPath::on_disk(path).stream(name, wanted)
-}
-
-/// Rejects a file whose text exceeds the in-memory limit, before its rows are parsed. Other errors are left to the
-/// reader.
-pub fn check_text_size(name: &str, path: &Path, wanted: &OpenSettings) -> Result<(), Error> {
-    InputPath::on_disk(path).check_text_size(name, wanted)
-}
-
 impl InputPath {
-    /// See [`stream`].
+    /// Opens a file for reading as a stream.
     pub fn stream(&self, name: &str, wanted: &OpenSettings) -> Result<Opened, Error> {
         self.stream_into(None, name, wanted)
     }
 
-    /// Like [`stream`], for a caller that reads to the end, so that the file can be copied at the same time.
+    /// Like [`stream`](Self::stream), for a caller that reads to the end, so that the file can be copied meanwhile.
     pub fn stream_to_count(&self, name: &str, wanted: &OpenSettings) -> Result<Opened, Error> {
         self.stream_into(self.begin_copy(), name, wanted)
     }
@@ -214,7 +201,7 @@ impl InputPath {
     pub fn sheet_names(&self, wanted: &OpenSettings) -> Vec<String> {
         let names = || {
             let (length, mut raw) = (self.length()?, self.open().ok()?);
-            let kind = kind::detect(&read_head("", &mut raw, kind::SIGNATURE_BYTES).ok()?);
+            let kind = detect_kind("", &mut raw).ok()?;
             raw.rewind().ok()?;
             let format = match kind {
                 Kind::Zip => archive::read_directory("", &mut raw).ok()?.workbook?,
@@ -246,15 +233,16 @@ impl InputPath {
         workbook::open_again_at(name, self, wanted)
     }
 
-    /// See [`check_text_size`].
+    /// Rejects a file whose text exceeds the in-memory limit, before its rows are parsed. Other errors are left to the
+    /// reader.
     pub fn check_text_size(&self, name: &str, wanted: &OpenSettings) -> Result<(), Error> {
-        let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
+        let most = wanted.max_text_bytes();
         let mut file = self.open().map_err(|error| explain(name, error))?;
-        let kind = kind::detect(&read_head(name, &mut file, kind::SIGNATURE_BYTES)?);
+        let kind = detect_kind(name, &mut file)?;
         let refused = match kind {
             Kind::Text if self.length() > Some(most) => Err(too_large(name, most)),
             Kind::Gzip | Kind::Zstd | Kind::Zip => {
-                self.stream(name, &OpenSettings { max_bytes: Some(most), ..wanted.clone() }).and_then(|mut opened| {
+                self.stream(name, &wanted.limited()).and_then(|mut opened| {
                     // An archive declares the lengths of its members.
                     let text = if kind == Kind::Zip { Ok(0) } else { io::copy(&mut opened.text, &mut io::sink()) };
                     text.map(drop).map_err(|error| explain(name, error))
@@ -271,14 +259,14 @@ pub fn from_stream(name: &str, mut raw: Box<dyn Read + Send>, wanted: &OpenSetti
     let head = read_head(name, &mut raw, kind::SIGNATURE_BYTES)?;
     match kind::detect(&head) {
         Kind::Zip | Kind::CompoundFile => {
-            let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
+            let most = wanted.max_text_bytes();
             let mut content = head;
             Bounded::new(&mut raw, most).read_to_end(&mut content).map_err(|error| explain(name, error))?;
-            let length = u64::try_from(content.len()).unwrap_or(u64::MAX);
+            let length = content.len() as u64;
             from_seekable(name, Box::new(Cursor::new(content)), length, wanted, &Workbooks::default())
         }
         // The length is unknown, so only the absolute limit applies.
-        kind => packed(name, kind, Digested::new(Cursor::new(head).chain(raw)), u64::MAX / MAX_RATIO, wanted),
+        kind => open_text(name, kind, Digested::new(Cursor::new(head).chain(raw)), u64::MAX / MAX_RATIO, wanted),
     }
 }
 
@@ -289,17 +277,16 @@ fn from_seekable(
     wanted: &OpenSettings,
     books: &Workbooks,
 ) -> Result<Opened, Error> {
-    let head = read_head(name, &mut raw, kind::SIGNATURE_BYTES)?;
-    let kind = kind::detect(&head);
+    let kind = detect_kind(name, &mut raw)?;
     if kind == Kind::Gzip {
         check_gzip_size(name, &mut raw, text_limit(length, wanted))?;
     }
-    raw.rewind().map_err(|error| explain(name, error))?;
-    if has_parts(&head) {
+    rewind(name, &mut raw)?;
+    if matches!(kind, Kind::Zip | Kind::CompoundFile) {
         if let Some(opened) = workbook::open_again(name, &mut raw, length, wanted, books) {
             return opened;
         }
-        raw.rewind().map_err(|error| explain(name, error))?;
+        rewind(name, &mut raw)?;
     }
     match kind {
         Kind::Zip => {
@@ -310,14 +297,19 @@ fn from_seekable(
             archive.open(name, raw, text_limit(length, wanted), wanted)
         }
         Kind::CompoundFile => workbook::open(name, raw, workbook::Format::Xls, wanted, books),
-        kind => packed(name, kind, Digested::new(raw), length, wanted),
+        kind => open_text(name, kind, Digested::new(raw), length, wanted),
     }
 }
 
 /// Opens a plain or compressed text.
-fn packed(name: &str, kind: Kind, raw: (Digested, Stamp), length: u64, wanted: &OpenSettings) -> Result<Opened, Error> {
+fn open_text(
+    name: &str,
+    kind: Kind,
+    (raw, stamp): (Digested, Stamp),
+    length: u64,
+    wanted: &OpenSettings,
+) -> Result<Opened, Error> {
     reject_part_options(name, wanted)?;
-    let (raw, stamp) = raw;
     let bound = text_limit(length, wanted);
     let (text, container): (Box<dyn Read + Send>, _) = match kind {
         Kind::Gzip => (Box::new(Bounded::new(Unpacking::new(Gzip::new(raw), "gzip"), bound)), "gzip"),
@@ -383,7 +375,7 @@ fn check_gzip_size(name: &str, mut raw: &mut dyn Seekable, most: u64) -> Result<
         return Ok(());
     }
     // If the file is truncated, its last bytes are not a length.
-    raw.rewind().map_err(|error| explain(name, error))?;
+    rewind(name, &mut raw)?;
     let text = Gzip::new(&mut raw);
     let unpacked = io::copy(&mut text.take(most.saturating_add(1)), &mut io::sink());
     if unpacked.is_ok_and(|length| length > most) { Err(too_large(name, most)) } else { Ok(()) }
@@ -408,10 +400,17 @@ fn unsupported(name: &str, what: &Message, help: Message) -> Error {
     Error::new(ErrorKind::NotText, name, msg!("not-a-table", what)).help(help)
 }
 
+fn detect_kind(name: &str, source: &mut dyn Read) -> Result<Kind, Error> {
+    Ok(kind::detect(&read_head(name, source, kind::SIGNATURE_BYTES)?))
+}
+
+fn rewind(name: &str, file: &mut dyn Seekable) -> Result<(), Error> {
+    file.rewind().map_err(|error| explain(name, error))
+}
+
 /// Reads up to a given number of bytes from the start of a stream.
 fn read_head(name: &str, source: &mut dyn Read, most: usize) -> Result<Vec<u8>, Error> {
     let mut head = Vec::new();
-    let most = u64::try_from(most).unwrap_or(u64::MAX);
-    source.take(most).read_to_end(&mut head).map_err(|error| explain(name, error))?;
+    source.take(most as u64).read_to_end(&mut head).map_err(|error| explain(name, error))?;
     Ok(head)
 }

@@ -6,8 +6,7 @@ use ruzstd::decoding::errors::{FrameDecoderError, ReadFrameHeaderError};
 use ruzstd::decoding::{BlockDecodingStrategy, FrameDecoder};
 use saylau_i18n::message::msg;
 
-use super::bounded::failure;
-use super::failure::fail;
+use super::bounded::limit_exceeded;
 
 /// A reader over all frames of a file.
 pub(super) struct Frames<R> {
@@ -28,13 +27,13 @@ impl<R: Read> Frames<R> {
 
     /// Advances to the next data frame or to the end.
     fn begin(&mut self) -> io::Result<()> {
-        let mut first = [0];
-        if read_some(&mut self.source, &mut first)? == 0 {
+        let mut first = Vec::new();
+        if (&mut self.source).take(1).read_to_end(&mut first)? == 0 {
             self.ended = true;
             return Ok(());
         }
-        match self.decoder.init(first.chain(&mut self.source)) {
-            Ok(()) if self.decoder.content_size() > self.most => Err(fail(failure(self.most))),
+        match self.decoder.init(first.as_slice().chain(&mut self.source)) {
+            Ok(()) if self.decoder.content_size() > self.most => Err(limit_exceeded(self.most)),
             Ok(()) => {
                 self.inside = true;
                 Ok(())
@@ -78,17 +77,8 @@ impl<R: Read> Read for Frames<R> {
     }
 }
 
-fn read_some(source: &mut impl Read, buffer: &mut [u8]) -> io::Result<usize> {
-    loop {
-        match source.read(buffer) {
-            Err(error) if error.kind() == io::ErrorKind::Interrupted => {}
-            read => return read,
-        }
-    }
-}
-
 /// Returns the underlying I/O error, or else the decoder's error.
-#[allow(clippy::needless_pass_by_value, reason = "it stands where a function of the error is asked for")]
+#[allow(clippy::needless_pass_by_value, reason = "passed to `map_err`")]
 fn to_io_error(error: FrameDecoderError) -> io::Error {
     let mut cause: Option<&(dyn std::error::Error + 'static)> = Some(&error);
     while let Some(inner) = cause {

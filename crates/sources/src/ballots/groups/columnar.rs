@@ -3,8 +3,6 @@
 //! Unlike a single loop over whole rows, each of these loops keeps its state in registers. The loops stop at the first
 //! irregular row, and [`super::walk`] continues from there.
 
-#![expect(clippy::inline_always, reason = "the bodies of hot loops")]
-
 use std::ops::Range;
 
 use super::table::{Key, Sums};

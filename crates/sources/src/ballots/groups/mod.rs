@@ -7,8 +7,6 @@
 
 mod columnar;
 mod days;
-#[cfg(test)]
-mod differential;
 mod summary;
 mod table;
 #[cfg(test)]
@@ -24,12 +22,14 @@ pub use self::summary::{MAX_PATTERNS, Summary, pattern};
 use self::table::{Sums, Table};
 pub use self::walk::plain_weight;
 use self::walk::{KeyBuilder, Number, Row, Visitor, Walker};
-use crate::ballots::blocks::{Block, count_lines};
+use crate::ballots::blocks::Block;
 use crate::ballots::duplicates::Duplicates;
 use crate::ballots::numbers::{Marker, NumberSet};
 use crate::ballots::pass::{Pass, first_line_numbers};
 use crate::ballots::schedule::InputStats;
-use crate::ballots::{Error, Input, Settings};
+use crate::ballots::{Error, Input, Settings, pipeline};
+use crate::lock;
+use crate::sheet::line_ends;
 
 /// The number of markers per thread. Rows may alternate between series, and a marker is fast only while it stays on one
 /// series.
@@ -134,10 +134,10 @@ pub fn group(
 
     let key_builders: Vec<KeyBuilder> = groupings.into_iter().map(KeyBuilder::new).collect();
     let (number_set, shared) = (NumberSet::new(settings), Mutex::new(Table::default()));
-    let merge = |local: &mut Table| shared.lock().unwrap_or_else(PoisonError::into_inner).append(local);
+    let merge = |local: &mut Table| lock(&shared).append(local);
     let mut summaries = vec![Summary::default(); key_builders.len()];
     let init = || (Walker::new(pass.instructions), Table::default(), Marker::new(&number_set), summaries.clone());
-    let (stats, threads) = pass.run(progress, init, |(walker, local, marker, summaries), block| {
+    let (stats, threads) = pipeline::run(&pass, progress, init, |(walker, local, marker, summaries), block| {
         copy(block.input, block.offset, &block.data[block.read.clone()]);
         local.begin_block(block.input, block.index);
         let grouper = Grouper {
@@ -200,7 +200,6 @@ impl Grouper<'_, '_> {
 
 impl Visitor for Grouper<'_, '_> {
     #[inline(always)]
-    #[expect(clippy::inline_always, reason = "the body of a hot loop")]
     fn visit(&mut self, row: &Row) {
         let rank = row.number.as_ref().map_or(u64::MAX, Number::rank);
         let first = (self.block as u64) << 32 | row.bytes.start as u64;
@@ -223,7 +222,6 @@ impl Visitor for Grouper<'_, '_> {
 }
 
 #[inline(always)]
-#[expect(clippy::inline_always, reason = "the body of a hot loop")]
 fn mark(marker: &mut Marker, series: usize, row: &Row) {
     match &row.number {
         Some(Number::Cell(cell)) => marker.mark_cell(series, *cell),
@@ -311,7 +309,7 @@ impl Groups {
                 }
                 _ => (block.text, 0),
             };
-            let line = before + count_lines(&block.data[from..row.bytes.start]);
+            let line = before + line_ends(&block.data[from..row.bytes.start]);
             picked.push((
                 position,
                 Picked { input: block.input, line, group, row: block.data[row.bytes.clone()].into() },
@@ -357,7 +355,7 @@ impl Groups {
     ) -> Result<Vec<T>, Error> {
         let changed = |input: usize| Error::Changed { input: self.pass.inputs[input].name.clone() };
         let init = || (Walker::new(self.pass.instructions), init());
-        let (stats, threads) = self.pass.run(&|_| {}, init, |(walker, state), block| {
+        let (stats, threads) = pipeline::run(&self.pass, &|_| {}, init, |(walker, state), block| {
             let mut all_known = true;
             let lines =
                 walker.walk(block, &self.key_builders[block.input], |row: &Row| match self.table.find(row.key) {

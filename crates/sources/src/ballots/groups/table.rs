@@ -1,6 +1,5 @@
 //! A hash table of groups. Each entry is one cache line, which holds its sums and usually its whole key.
 
-#![expect(clippy::inline_always, reason = "the body of a hot loop")]
 #![expect(clippy::cast_possible_truncation, reason = "hashes are folded, and indices and offsets fit in 32 bits")]
 
 use std::hash::{BuildHasher, RandomState};

@@ -9,10 +9,11 @@ use super::Grouping;
 use super::columnar::Rows;
 use super::days::{Counts, Days};
 use super::table::Key;
-use crate::ballots::blocks::{Block, count_lines};
+use crate::ballots::blocks::Block;
 use crate::ballots::records::{CellRange, next_record, unquote};
 use crate::ballots::scanner::{Carry, Instructions, Span, WORD, index};
 use crate::ballots::view::{Bounds, Cell, View};
+use crate::sheet::line_ends;
 
 /// The number of bytes indexed at a time, chosen so that the bytes and their positions fit in the L1 cache.
 const WINDOW: usize = 16 * 1024;
@@ -76,7 +77,6 @@ impl Number<'_> {
     /// Returns a sort key built from the length and the last seven bytes, so that increasing numbers have increasing
     /// ranks.
     #[inline(always)]
-    #[expect(clippy::inline_always, reason = "the body of a hot loop")]
     pub(super) fn rank(&self) -> u64 {
         let (length, last) = match self {
             Self::Cell(cell) => (cell.length(), cell.tail().1.swap_bytes()),
@@ -150,7 +150,6 @@ impl KeyBuilder {
 
     /// Returns the key of a row with a regular ballot number and weight.
     #[inline(always)]
-    #[expect(clippy::inline_always, reason = "the body of a hot loop")]
     fn key<'k>(&self, block: &'k Block, cell: impl Fn(usize) -> CellRange, buffer: &'k mut Vec<u8>) -> Key<'k> {
         if let Some(key_columns) = &self.key_columns {
             return Key::new(
@@ -210,7 +209,7 @@ impl Walker {
     pub(super) fn walk(&mut self, block: &Block, key_builder: &KeyBuilder, mut visitor: impl Visitor) -> u64 {
         let mut separators = std::mem::take(&mut self.separators);
         let (data, Grouping { delimiter, width, .. }) = (block.data.as_slice(), &key_builder.grouping);
-        let (mut at, mut lines) = (block.rows.start, count_lines(&data[block.text..block.rows.start]));
+        let (mut at, mut lines) = (block.rows.start, line_ends(&data[block.text..block.rows.start]));
         self.block_days.resize(key_builder.grouping.left_out.len(), Days::default());
         while at < block.rows.end {
             let span = Span { from: at, to: block.rows.end.min(at + WINDOW), origin: at - 1 };
@@ -225,14 +224,13 @@ impl Walker {
                 let visited = self.visit_columns(key_builder, all, &mut visitor);
                 self.visit_indexed_rows(block, key_builder, view, &rows[visited * width..], &mut visitor);
                 at = view.at(rows[rows.len() - 1]) + 1;
-                let line_feeds =
-                    if found.lines == found.rows { found.rows as u64 } else { count_lines(&data[from..at]) };
+                let line_feeds = if found.lines == found.rows { found.rows as u64 } else { line_ends(&data[from..at]) };
                 lines += line_feeds;
             } else {
                 while at < span.to {
                     at = self.visit_record(block, key_builder, at, &mut visitor);
                 }
-                lines += count_lines(&data[from..at]);
+                lines += line_ends(&data[from..at]);
             }
         }
         self.separators = separators;
@@ -362,7 +360,6 @@ impl Walker {
 }
 
 #[inline(always)]
-#[expect(clippy::inline_always, reason = "the body of a hot loop")]
 fn is_utf8(bytes: &[u8]) -> bool {
     bytes.is_ascii() || std::str::from_utf8(bytes).is_ok()
 }

@@ -26,18 +26,18 @@ pub(super) enum Refusal {
 use Refusal::Broken;
 use saylau_i18n::message::{Message, msg};
 
-pub(super) const CUT: Refusal = Broken(msg!("xls-truncated"));
-const CIRCLE: Refusal = Broken(msg!("xls-sector-loop"));
+pub(super) const TRUNCATED: Refusal = Broken(msg!("xls-truncated"));
+const SECTOR_LOOP: Refusal = Broken(msg!("xls-sector-loop"));
 
 fn at<const N: usize>(bytes: &[u8], offset: usize) -> Result<[u8; N], Refusal> {
-    bytes.get(offset..).and_then(|rest| rest.first_chunk::<N>()).copied().ok_or(CUT)
+    bytes.get(offset..).and_then(|rest| rest.first_chunk::<N>()).copied().ok_or(TRUNCATED)
 }
 
-pub(super) fn two(bytes: &[u8], offset: usize) -> Result<u16, Refusal> {
+pub(super) fn u16_at(bytes: &[u8], offset: usize) -> Result<u16, Refusal> {
     at(bytes, offset).map(u16::from_le_bytes)
 }
 
-pub(super) fn four(bytes: &[u8], offset: usize) -> Result<u32, Refusal> {
+pub(super) fn u32_at(bytes: &[u8], offset: usize) -> Result<u32, Refusal> {
     at(bytes, offset).map(u32::from_le_bytes)
 }
 
@@ -81,8 +81,8 @@ struct Sectors<'c> {
 impl<'c> Sectors<'c> {
     /// Returns a sector. The last one may be short.
     fn get(self, number: u32) -> Result<&'c [u8], Refusal> {
-        let start = size(number).checked_mul(self.length).ok_or(CUT)?;
-        let rest = self.bytes.get(start..).ok_or(CUT)?;
+        let start = size(number).checked_mul(self.length).ok_or(TRUNCATED)?;
+        let rest = self.bytes.get(start..).ok_or(TRUNCATED)?;
         Ok(&rest[..rest.len().min(self.length)])
     }
 
@@ -91,7 +91,7 @@ impl<'c> Sectors<'c> {
         let (mut bytes, mut sectors, mut next) = (Vec::new(), Vec::new(), number);
         while next != END && bytes.len() < most {
             if sectors.len() > table.len() {
-                return Err(CIRCLE);
+                return Err(SECTOR_LOOP);
             }
             bytes.extend_from_slice(self.get(next)?);
             sectors.push(size(next));
@@ -106,23 +106,23 @@ impl<'c> Sectors<'c> {
 
 impl<'c> Compound<'c> {
     fn new(content: &'c [u8]) -> Result<Self, Refusal> {
-        let length = match two(content, 30)? {
+        let length = match u16_at(content, 30)? {
             9 => 512,
             12 => 4096,
             _ => return Err(Broken(msg!("xls-sector-size"))),
         };
-        let sectors = Sectors { bytes: content.get(length..).ok_or(CUT)?, length };
-        let header = content.get(..512).ok_or(CUT)?;
+        let sectors = Sectors { bytes: content.get(length..).ok_or(TRUNCATED)?, length };
+        let header = content.get(..512).ok_or(TRUNCATED)?;
         let mut places: Vec<u32> = numbers(&header[76..]).collect();
-        let (mut next, most) = (four(header, 68)?, sectors.bytes.len() / length + 1);
+        let (mut next, most) = (u32_at(header, 68)?, sectors.bytes.len() / length + 1);
         let mut steps = 0;
         while next < NO_SECTOR {
             steps += 1;
             if steps > most {
-                return Err(CIRCLE);
+                return Err(SECTOR_LOOP);
             }
             places.extend(numbers(sectors.get(next)?));
-            next = places.pop().ok_or(CUT)?;
+            next = places.pop().ok_or(TRUNCATED)?;
         }
         places.retain(|place| *place < NO_TABLE);
         if places.len() > most {
@@ -137,27 +137,27 @@ impl<'c> Compound<'c> {
 
     /// Returns the workbook stream.
     fn workbook(&self) -> Result<Stream, Refusal> {
-        let (directory, _) = self.sectors.chain(four(self.header, 48)?, &self.table, usize::MAX)?;
+        let (directory, _) = self.sectors.chain(u32_at(self.header, 48)?, &self.table, usize::MAX)?;
         let (entries, _) = directory.as_chunks::<128>();
         let root = entries.first().ok_or(Broken(msg!("xls-no-directory")))?;
         let length = |entry: &[u8; 128]| match self.sectors.length {
             // Only files with large sectors can have streams over 4 GiB. In others, the upper half of the length may be
             // garbage.
             4096 => at(entry, 120).map(|bytes| usize::try_from(u64::from_le_bytes(bytes)).unwrap_or(usize::MAX)),
-            _ => four(entry, 120).map(size),
+            _ => u32_at(entry, 120).map(size),
         };
         let named = |name: &str| entries.iter().find(|entry| is_named(entry, name));
         let entry = named("Workbook").or_else(|| named("Book")).ok_or(Broken(msg!("xls-no-workbook")))?;
-        let inner = match four(self.header, 64)? {
+        let inner = match u32_at(self.header, 64)? {
             0 => None,
             sectors => {
-                let (bytes, outer) = self.sectors.chain(four(root, 116)?, &self.table, length(root)?)?;
+                let (bytes, outer) = self.sectors.chain(u32_at(root, 116)?, &self.table, length(root)?)?;
                 let most = size(sectors).saturating_mul(self.sectors.length);
-                let (table, _) = self.sectors.chain(four(self.header, 60)?, &self.table, most)?;
+                let (table, _) = self.sectors.chain(u32_at(self.header, 60)?, &self.table, most)?;
                 Some((bytes, outer, numbers(&table).collect::<Vec<u32>>()))
             }
         };
-        let (start, length) = (four(entry, 116)?, length(entry)?);
+        let (start, length) = (u32_at(entry, 116)?, length(entry)?);
         if length >= SMALL_STREAM {
             let (bytes, sectors) = self.sectors.chain(start, &self.table, length)?;
             let places = sectors.into_iter().map(|sector| self.place(sector)).collect();
@@ -167,7 +167,7 @@ impl<'c> Compound<'c> {
         let (bytes, sectors) = Sectors { bytes: &inner, length: SMALL }.chain(start, &table, length)?;
         let place = |sector: usize| {
             let offset = sector * SMALL;
-            let outer = outer.get(offset / self.sectors.length).ok_or(CUT)?;
+            let outer = outer.get(offset / self.sectors.length).ok_or(TRUNCATED)?;
             Ok(self.place(*outer) + offset % self.sectors.length)
         };
         let places = sectors.into_iter().map(place).collect::<Result<_, _>>()?;
@@ -220,6 +220,6 @@ mod tests {
         let directory = u32::from_le_bytes(book[48..52].try_into().unwrap());
         let at = entry(usize::try_from(directory).unwrap());
         book[at..at + 4].copy_from_slice(&directory.to_le_bytes());
-        assert_eq!(workbook(&book).err(), Some(CIRCLE));
+        assert_eq!(workbook(&book).err(), Some(SECTOR_LOOP));
     }
 }

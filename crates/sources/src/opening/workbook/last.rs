@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 use std::io::Read;
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex};
 
 use calamine::Sheet;
 
@@ -13,7 +13,8 @@ use super::unseen::HiddenContent;
 use crate::error::Error;
 use crate::file_version::FileVersion;
 use crate::input::InputPath;
-use crate::opening::{Digest, MOST_TEXT, OpenSettings};
+use crate::lock;
+use crate::opening::{Digest, OpenSettings};
 
 /// The maximum size of a cached file, and of its cached text.
 const MAX_CACHED_BYTES: usize = 64 << 20;
@@ -31,7 +32,7 @@ type HiddenBySheet = Mutex<BTreeMap<(String, String), HiddenContent>>;
 
 impl Workbooks {
     pub(super) fn unseen(&self, sha256: &str, sheet: &str) -> HiddenContent {
-        let found = self.unseen.lock().unwrap_or_else(PoisonError::into_inner);
+        let found = lock(&self.unseen);
         found.get(&(sha256.to_owned(), sheet.to_owned())).cloned().unwrap_or_default()
     }
 }
@@ -64,7 +65,7 @@ pub(super) struct Taken {
 }
 
 fn options(wanted: &OpenSettings) -> (u8, u64, bool) {
-    (wanted.delimiter, wanted.max_bytes.unwrap_or(MOST_TEXT), wanted.counts_unseen)
+    (wanted.delimiter, wanted.max_text_bytes(), wanted.counts_unseen)
 }
 
 impl Book {
@@ -79,8 +80,7 @@ impl Book {
         let unseen = Arc::clone(&books.unseen);
         let (taken, version) = Default::default();
         let book = Arc::new(Self { content, digest, format, options: options(wanted), taken, unseen, version });
-        *books.last.lock().unwrap_or_else(PoisonError::into_inner) =
-            (book.content.len() <= MAX_CACHED_BYTES).then(|| Arc::clone(&book));
+        *lock(&books.last) = (book.content.len() <= MAX_CACHED_BYTES).then(|| Arc::clone(&book));
         book
     }
 
@@ -97,7 +97,7 @@ impl Book {
     /// Like [`last`](Self::last), but reads an unchanged input only once, however many of its sheets are opened.
     pub(super) fn last_at(path: &InputPath, wanted: &OpenSettings) -> Option<Arc<Self>> {
         let book = Self::last_of_length(path.length()?, wanted, path.workbooks())?;
-        let (version, mut known) = (path.version(), book.version.lock().unwrap_or_else(PoisonError::into_inner));
+        let (version, mut known) = (path.version(), lock(&book.version));
         if version.is_none() || version != *known {
             if !book.has_bytes_of(&mut path.open().ok()?) {
                 return None;
@@ -109,7 +109,7 @@ impl Book {
     }
 
     fn last_of_length(length: u64, wanted: &OpenSettings, books: &Workbooks) -> Option<Arc<Self>> {
-        let last = books.last.lock().unwrap_or_else(PoisonError::into_inner).clone();
+        let last = lock(&books.last).clone();
         last.filter(|book| (book.options, book.digest.length) == (options(wanted), length))
     }
 
@@ -132,7 +132,7 @@ impl Book {
         let hidden = taken.sheets.iter().filter(|other| super::is_hidden(other) && other.name != sheet);
         text.unseen.sheets.extend(hidden.map(|other| other.name.clone()));
         let key = (self.digest.sha256.clone(), sheet.to_owned());
-        self.unseen.lock().unwrap_or_else(PoisonError::into_inner).insert(key, text.take_hidden());
+        lock(&self.unseen).insert(key, text.take_hidden());
         let text: Arc<[u8]> = text.finish(name)?.into_bytes().into();
         if taken.bytes + text.len() > MAX_CACHED_BYTES && text.len() <= MAX_CACHED_BYTES {
             (taken.texts, taken.bytes) = (BTreeMap::new(), 0);

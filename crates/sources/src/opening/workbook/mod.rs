@@ -17,7 +17,7 @@ mod xlsx;
 use std::borrow::Cow;
 use std::io::{Cursor, Read};
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::sync::{Arc, PoisonError};
+use std::sync::Arc;
 
 use calamine::{Reader, Sheet, SheetType, SheetVisible, Xlsx, XlsxError};
 use saylau_i18n::message::{ToMessage, msg};
@@ -25,16 +25,14 @@ use saylau_tally::finding::ReadAs;
 
 pub(crate) use self::last::Workbooks;
 use self::last::{Book, Taken};
+use self::text::SheetText;
 use super::archive::check_unpacked_size;
 use super::digested::{Digested, Stamp};
-use super::{MOST_TEXT, OpenSettings, Opened, Seekable, bounded, explain};
+use super::{OpenSettings, Opened, Seekable, read_whole};
 use crate::error::{Error, ErrorKind};
 use crate::input::InputPath;
+use crate::lock;
 use crate::nearest::did_you_mean;
-use crate::opening::workbook::cell::text;
-use crate::opening::workbook::text::SheetText;
-use crate::opening::workbook::xls::sanitise;
-use crate::opening::workbook::xlsb::check_name_formulas;
 
 /// The format of a workbook.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,7 +71,7 @@ pub(super) fn open(
     books: &Workbooks,
 ) -> Result<Opened, Error> {
     reject_text_options(name, wanted)?;
-    opened(name, &*read_book(name, raw, format, wanted, books)?, wanted)
+    open_sheet(name, &*read_book(name, raw, format, wanted, books)?, wanted)
 }
 
 fn read_book(
@@ -84,9 +82,7 @@ fn read_book(
     books: &Workbooks,
 ) -> Result<Arc<Book>, Error> {
     let (file, stamp) = Digested::new(raw);
-    let mut content = Vec::new();
-    let most = wanted.max_bytes.unwrap_or(MOST_TEXT);
-    bounded::Bounded::new(file, most).read_to_end(&mut content).map_err(|error| explain(name, error))?;
+    let content = read_whole(name, file, wanted)?;
     let digest = stamp.take().ok_or_else(|| Error::internal("a file was read without its digest"))?;
     Ok(Book::new(content, digest, format, wanted, books))
 }
@@ -105,7 +101,7 @@ pub(super) fn sheet_names(
         raw.rewind().ok()?;
         read_book("", raw, format, wanted, books).ok()
     })?;
-    let taken = &mut *book.taken.lock().unwrap_or_else(PoisonError::into_inner);
+    let taken = &mut *lock(&book.taken);
     let list = || {
         if taken.sheets.is_empty() {
             let content = checked_content("", &book, taken, wanted)?;
@@ -125,13 +121,12 @@ pub(super) fn open_again(
     wanted: &OpenSettings,
     books: &Workbooks,
 ) -> Option<Result<Opened, Error>> {
-    Book::last(raw, length, wanted, books)
-        .map(|book| reject_text_options(name, wanted).and_then(|()| opened(name, &book, wanted)))
+    Book::last(raw, length, wanted, books).map(|book| open_sheet(name, &book, wanted))
 }
 
 /// Like [`open_again`], without reading an input that is known to be that workbook.
 pub(super) fn open_again_at(name: &str, path: &InputPath, wanted: &OpenSettings) -> Option<Result<Opened, Error>> {
-    Book::last_at(path, wanted).map(|book| reject_text_options(name, wanted).and_then(|()| opened(name, &book, wanted)))
+    Book::last_at(path, wanted).map(|book| open_sheet(name, &book, wanted))
 }
 
 fn reject_text_options(name: &str, wanted: &OpenSettings) -> Result<(), Error> {
@@ -147,8 +142,9 @@ fn reject_text_options(name: &str, wanted: &OpenSettings) -> Result<(), Error> {
     Ok(())
 }
 
-fn opened(name: &str, book: &Book, wanted: &OpenSettings) -> Result<Opened, Error> {
-    let taken = &mut *book.taken.lock().unwrap_or_else(PoisonError::into_inner);
+fn open_sheet(name: &str, book: &Book, wanted: &OpenSettings) -> Result<Opened, Error> {
+    reject_text_options(name, wanted)?;
+    let taken = &mut *lock(&book.taken);
     let sheet = wanted.sheet.as_ref().or(taken.chosen.as_ref());
     let (sheet, text) = if let Some((sheet, text)) = sheet.and_then(|sheet| taken.texts.get_key_value(sheet)) {
         (sheet.clone(), Arc::clone(text))
@@ -177,13 +173,15 @@ fn checked_content<'b>(
     taken: &mut Taken,
     wanted: &OpenSettings,
 ) -> Result<Cow<'b, [u8]>, Error> {
-    let (most, format) = (wanted.max_bytes.unwrap_or(MOST_TEXT), book.format);
+    let (most, format) = (wanted.max_text_bytes(), book.format);
     let mut content = Cow::from(&book.content[..]);
     match format {
-        Format::Xls => sanitise(name, content.to_mut(), most)?,
+        Format::Xls => xls::sanitise(name, content.to_mut(), most)?,
         _ if taken.is_checked => {}
         Format::Xlsx | Format::Ods => check_unpacked_size(name, &content, most)?,
-        Format::Xlsb => check_unpacked_size(name, &content, most).and_then(|()| check_name_formulas(name, &content))?,
+        Format::Xlsb => {
+            check_unpacked_size(name, &content, most).and_then(|()| xlsb::check_name_formulas(name, &content))?
+        }
     }
     taken.is_checked = true;
     Ok(content)
@@ -249,7 +247,7 @@ fn open_xlsx<'l>(name: &'l str, content: &'l [u8], wanted: &'l OpenSettings) -> 
         while let Some(cell) = cells.next_cell().map_err(failed)? {
             let (row, column) = cell.get_position();
             let footnoted = marks.footnoted.get(&(row, column)).map(Into::into);
-            text.put(name, row, column, &footnoted.unwrap_or_else(|| self::text(cell.get_value())))?;
+            text.put(name, row, column, &footnoted.unwrap_or_else(|| cell::text(cell.get_value())))?;
         }
         marks.formulas.into_iter().for_each(|(row, column)| text.unseen.add_formula(row, column));
         text.unseen.zeros = marks.zeros;

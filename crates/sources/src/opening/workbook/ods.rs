@@ -13,17 +13,17 @@ use quick_xml::events::{BytesRef, BytesStart, Event};
 use saylau_i18n::message::{ToMessage, msg};
 use zip::ZipArchive;
 
+use super::cell::{boolean, number};
+use super::one_of;
+use super::text::{Layout, SheetText};
+use super::unseen::{HiddenContent, with_footnotes};
 use crate::error::{Error, ErrorKind};
 use crate::opening::OpenSettings;
-use crate::opening::workbook::cell::{boolean, number};
-use crate::opening::workbook::one_of;
-use crate::opening::workbook::text::{Layout, SheetText};
-use crate::opening::workbook::unseen::{HiddenContent, with_footnotes};
 
 /// Reads the requested sheet, or the first non-empty one. Returns its name and text.
 pub(super) fn read(name: &str, content: &[u8], wanted: &OpenSettings) -> Result<(String, SheetText), Error> {
-    let is_meant = |sheet: &str, is_hidden: bool| wanted.sheet.as_ref().map_or(!is_hidden, |asked| asked == sheet);
-    let found = search(name, content, wanted, &is_meant)?;
+    let is_selected = |sheet: &str, is_hidden: bool| wanted.sheet.as_ref().map_or(!is_hidden, |asked| asked == sheet);
+    let found = search(name, content, wanted, &is_selected)?;
     let empty = || Error::new(ErrorKind::Empty, name, msg!("workbook-empty"));
     if let Some((sheet, mut text)) = found.chosen {
         text.unseen.sheets = found.hidden;
@@ -55,15 +55,15 @@ impl Found {
     }
 }
 
-/// Reads the first sheet that `is_meant` accepts, given its name and whether it is hidden.
+/// Reads the first sheet that `is_selected` accepts, given its name and whether it is hidden.
 fn search(
     name: &str,
     content: &[u8],
     wanted: &OpenSettings,
-    is_meant: &dyn Fn(&str, bool) -> bool,
+    is_selected: &dyn Fn(&str, bool) -> bool,
 ) -> Result<Found, Error> {
-    let mut zip = ZipArchive::new(Cursor::new(content)).map_err(|error| broken(name, &error.to_string()))?;
-    let file = zip.by_name("content.xml").map_err(|error| broken(name, &error.to_string()))?;
+    let mut zip = ZipArchive::new(Cursor::new(content)).map_err(damaged(name))?;
+    let file = zip.by_name("content.xml").map_err(damaged(name))?;
     let mut xml = Reader::from_reader(BufReader::new(file));
     xml.config_mut().expand_empty_elements = true;
     Sheets {
@@ -75,7 +75,12 @@ fn search(
         raised: BTreeSet::new(),
         struck: BTreeSet::new(),
     }
-    .search(is_meant)
+    .search(is_selected)
+}
+
+/// Returns a function that converts an error from reading the workbook `name`.
+fn damaged<E: ToString>(name: &str) -> impl Fn(E) -> Error {
+    move |error| broken(name, &error.to_string())
 }
 
 fn broken(name: &str, why: &dyn ToMessage) -> Error {
@@ -146,7 +151,7 @@ struct Sheets<'a, R> {
 }
 
 impl<R: BufRead> Sheets<'_, R> {
-    fn search(mut self, is_meant: &dyn Fn(&str, bool) -> bool) -> Result<Found, Error> {
+    fn search(mut self, is_selected: &dyn Fn(&str, bool) -> bool) -> Result<Found, Error> {
         let mut style = String::new();
         let mut found = Found::default();
         loop {
@@ -171,9 +176,9 @@ impl<R: BufRead> Sheets<'_, R> {
                         let sheet = self.attribute(&start, "table:name")?.unwrap_or_default();
                         let styled = self.attribute(&start, "table:style-name")?.unwrap_or_default();
                         let is_hidden = self.hidden.contains(&styled);
-                        let meant = found.chosen.is_none() && is_meant(&sheet, is_hidden);
-                        let text = self.sheet(meant)?;
-                        if meant && (self.wanted.sheet.is_some() || !text.is_empty()) {
+                        let selected = found.chosen.is_none() && is_selected(&sheet, is_hidden);
+                        let text = self.sheet(selected)?;
+                        if selected && (self.wanted.sheet.is_some() || !text.is_empty()) {
                             found.chosen = Some((sheet, text));
                             // The other sheets are read only for their names.
                             if self.hidden.is_empty() {
@@ -195,13 +200,12 @@ impl<R: BufRead> Sheets<'_, R> {
 
     fn next(&mut self) -> Result<Event<'static>, Error> {
         self.buffer.clear();
-        let event =
-            self.xml.read_event_into(&mut self.buffer).map_err(|error| broken(self.name, &error.to_string()))?;
+        let event = self.xml.read_event_into(&mut self.buffer).map_err(damaged(self.name))?;
         Ok(event.into_owned())
     }
 
     fn attribute(&self, start: &BytesStart, key: &str) -> Result<Option<String>, Error> {
-        attribute(start, key).map_err(|error| broken(self.name, &error.to_string()))
+        attribute(start, key).map_err(damaged(self.name))
     }
 
     /// Returns the repeat count of a cell or row.
@@ -223,7 +227,7 @@ impl<R: BufRead> Sheets<'_, R> {
     }
 
     /// Reads a sheet to its end, and collects its text only if it is selected.
-    fn sheet(&mut self, meant: bool) -> Result<SheetText, Error> {
+    fn sheet(&mut self, selected: bool) -> Result<SheetText, Error> {
         let mut text = SheetText::new(self.wanted, Layout::default());
         // The columns whose cells are struck out, unless they have a style of their own.
         let mut struck = Vec::new();
@@ -244,7 +248,7 @@ impl<R: BufRead> Sheets<'_, R> {
                     text.layout.rows.extend(self.is_hidden(&start)?.then_some(row..row.saturating_add(repeated)));
                     let cells = self.row(row, &struck, &mut text.unseen)?;
                     // An empty row may be repeated to the end of the sheet.
-                    for again in 0..if cells.is_empty() || !meant { 0 } else { repeated } {
+                    for again in 0..if cells.is_empty() || !selected { 0 } else { repeated } {
                         self.put(&mut text, row.saturating_add(again), &cells)?;
                     }
                     row = row.saturating_add(repeated);
@@ -280,7 +284,7 @@ impl<R: BufRead> Sheets<'_, R> {
                     if matches!(start.name().as_ref(), "table:table-cell" | "table:covered-table-cell") =>
                 {
                     let repeated = self.repeated(&start, "table:number-columns-repeated")?;
-                    let cell = Cell::from_element(&start).map_err(|error| broken(self.name, &error.to_string()))?;
+                    let cell = Cell::from_element(&start).map_err(damaged(self.name))?;
                     let cell = self.cell(cell)?;
                     if cell.lacks_value {
                         unseen.add_formula(row, column);
@@ -356,25 +360,23 @@ impl<R: BufRead> Sheets<'_, R> {
                         return Ok(cell);
                     }
                 }
-                // Text between paragraphs is XML indentation.
-                Event::Text(text) if remark.is_none() && depth > 1 => cell.text.push_str(&text.xml10_content()),
-                Event::CData(text) if remark.is_none() && depth > 1 => cell.text.push_str(&text.xml10_content()),
-                Event::GeneralRef(entity) if remark.is_none() && depth > 1 => {
-                    cell.text.push_str(&self.entity(&entity)?);
-                }
                 Event::Eof => return Err(broken(self.name, &msg!("ods-truncated-cell"))),
+                // Text between paragraphs is XML indentation.
+                _ if remark.is_some() || depth == 1 => {}
+                Event::Text(text) => cell.text.push_str(&text.xml10_content()),
+                Event::CData(text) => cell.text.push_str(&text.xml10_content()),
+                Event::GeneralRef(entity) => cell.text.push_str(&self.entity(&entity)?),
                 _ => {}
             }
         }
     }
 
     fn entity(&self, entity: &BytesRef) -> Result<String, Error> {
-        let wrong = |why: &dyn ToMessage| broken(self.name, why);
-        if let Some(letter) = entity.resolve_char_ref().map_err(|error| wrong(&error.to_string()))? {
+        if let Some(letter) = entity.resolve_char_ref().map_err(damaged(self.name))? {
             return Ok(letter.to_string());
         }
         let name = entity.xml10_content();
-        resolve_xml_entity(&name).map(str::to_owned).ok_or_else(|| wrong(&msg!("ods-unknown-entity", name)))
+        resolve_xml_entity(&name).map(str::to_owned).ok_or_else(|| broken(self.name, &msg!("ods-unknown-entity", name)))
     }
 }
 

@@ -9,8 +9,8 @@ use std::ops::Range;
 use super::unseen::HiddenContent;
 use crate::cells::quote_if_needed;
 use crate::error::{Error, ErrorKind};
+use crate::opening::OpenSettings;
 use crate::opening::bounded::too_large;
-use crate::opening::{MOST_TEXT, OpenSettings};
 use saylau_i18n::message::msg;
 
 /// The formats' limits on rows and columns.
@@ -55,7 +55,7 @@ impl SheetText {
         layout.merged.sort_unstable_by(|left, right| right.cmp(left));
         Self {
             delimiter: char::from(wanted.delimiter),
-            most: wanted.max_bytes.unwrap_or(MOST_TEXT),
+            most: wanted.max_text_bytes(),
             text: String::new(),
             rows: Vec::new(),
             open: None,
@@ -138,8 +138,7 @@ impl SheetText {
         if let Some((_, cells)) = self.open {
             self.rows.push((self.text.len(), cells));
         }
-        let row = usize::try_from(row).unwrap_or(usize::MAX);
-        self.rows.resize(row, (self.text.len(), 0));
+        self.rows.resize(row as usize, (self.text.len(), 0));
         0
     }
 
@@ -152,8 +151,7 @@ impl SheetText {
     }
 
     fn check(&self, name: &str, length: usize) -> Result<(), Error> {
-        let length = u64::try_from(length).unwrap_or(u64::MAX);
-        if length > self.most { Err(too_large(name, self.most)) } else { Ok(()) }
+        if length as u64 > self.most { Err(too_large(name, self.most)) } else { Ok(()) }
     }
 
     /// Returns what the text does not show. Hidden rows and columns are included only if they have content.
@@ -175,7 +173,7 @@ impl SheetText {
             self.rows.push((self.text.len(), cells));
         }
         let width = self.rows.iter().map(|(_, cells)| *cells).max().unwrap_or(0);
-        let missing = |cells: u32| if cells == 0 { 0 } else { usize::try_from(width - cells).unwrap_or(usize::MAX) };
+        let missing = |cells: u32| if cells == 0 { 0 } else { (width - cells) as usize };
         let filling: usize = self.rows.iter().map(|(_, cells)| missing(*cells) + 1).sum();
         self.check(name, self.text.len() + filling)?;
         let mut filled = String::with_capacity(self.text.len() + filling);
@@ -197,16 +195,13 @@ fn out_of_order(name: &str, row: u32, column: u32) -> Error {
 
 /// Returns a cell reference such as `C17` for a 0-based row and column.
 pub(crate) fn reference(row: u64, column: u64) -> String {
-    let mut letters = Vec::new();
-    let mut left = column;
-    loop {
-        letters.push(char::from(b'A' + u8::try_from(left % 26).unwrap_or(0)));
-        if left < 26 {
-            break;
-        }
-        left = left / 26 - 1;
-    }
-    letters.iter().rev().collect::<String>() + &(row + 1).to_string()
+    format!("{}{}", column_letters(column), row + 1)
+}
+
+/// Returns the letters of a 0-based column.
+pub(super) fn column_letters(column: u64) -> String {
+    let last = char::from(b'A' + u8::try_from(column % 26).unwrap_or(0));
+    if column < 26 { last.into() } else { format!("{}{last}", column_letters(column / 26 - 1)) }
 }
 
 #[cfg(test)]

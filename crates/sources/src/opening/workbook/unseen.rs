@@ -4,7 +4,7 @@
 use saylau_i18n::message::{Message, msg};
 use saylau_tally::text::visible;
 
-use super::text::reference;
+use super::text::{column_letters, reference};
 use crate::input::InputPath;
 
 /// The maximum number of rows or columns to list.
@@ -84,7 +84,7 @@ impl HiddenContent {
             Some(names.take(MAX_LISTED).chain(more).collect::<Vec<_>>().join(", ")).filter(|names| !names.is_empty())
         };
         let rows = some(&mut self.rows.iter().map(|row| (u64::from(*row) + 1).to_string()));
-        let columns = some(&mut self.columns.iter().map(|column| letters(*column)));
+        let columns = some(&mut self.columns.iter().map(|column| column_letters((*column).into())));
         let sheets = some(&mut self.sheets.iter().map(|sheet| format!("“{}”", visible(sheet))));
         let all = [
             rows.map(|rows| msg!("hidden-rows-read", rows)),
@@ -99,12 +99,6 @@ impl HiddenContent {
 fn first(cells: &[(u32, u32)], matters: impl Fn(u32, u32) -> bool) -> Option<(u32, String)> {
     let &(row, column) = cells.iter().find(|(row, column)| matters(*row, *column))?;
     Some((row, reference(row.into(), column.into())))
-}
-
-/// Returns the letters of a column.
-fn letters(column: u32) -> String {
-    let last = char::from(b'A' + u8::try_from(column % 26).unwrap_or(0));
-    if column < 26 { last.into() } else { format!("{}{last}", letters(column / 26 - 1)) }
 }
 
 /// Returns a cell's text with its superscript digits preserved, so that a footnote mark is not mistaken for the last
@@ -128,7 +122,7 @@ mod tests {
 
     #[test]
     fn formats_column_letters() {
-        assert_eq!([0, 25, 26, 701, 702].map(letters), ["A", "Z", "AA", "ZZ", "AAA"]);
+        assert_eq!([0, 25, 26, 701, 702].map(column_letters), ["A", "Z", "AA", "ZZ", "AAA"]);
     }
 
     #[test]

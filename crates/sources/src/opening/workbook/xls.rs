@@ -12,16 +12,16 @@ use saylau_i18n::message::msg;
 
 use super::cell::owned_text;
 use super::compound::Refusal::{self, Broken, TooLarge};
-use super::compound::{CUT, four, size, two, workbook};
+use super::compound::{TRUNCATED, size, u16_at, u32_at, workbook};
 use super::text::{Layout, SheetText};
 use super::xls_strings::shared_texts;
 use super::{Format, Library, broken};
 use crate::error::Error;
+use crate::opening::OpenSettings;
 use crate::opening::bounded::too_large;
-use crate::opening::{MOST_TEXT, OpenSettings};
 
 /// The memory that calamine allocates per cell, even an empty one.
-const CELL: u64 = 32;
+const CELL_BYTES: u64 = 32;
 
 /// Removes the formulas from a workbook. Rejects one that would hang calamine, or whose strings would exceed `most`
 /// bytes.
@@ -41,7 +41,7 @@ pub(super) fn sanitise(name: &str, content: &mut [u8], most: u64) -> Result<(), 
 pub(super) fn read<'l>(name: &'l str, content: &'l [u8], wanted: &'l OpenSettings) -> Result<Library<'l>, Error> {
     let failed = move |error: calamine::XlsError| broken(name, Format::Xls, &error.to_string());
     let mut options = XlsOptions::default();
-    options.max_cells = usize::try_from(wanted.max_bytes.unwrap_or(MOST_TEXT) / CELL).unwrap_or(usize::MAX);
+    options.max_cells = usize::try_from(wanted.max_text_bytes() / CELL_BYTES).unwrap_or(usize::MAX);
     let mut book = Xls::new_with_options(Cursor::new(content), options).map_err(failed)?;
     let (names, all, stream) = (book.sheet_names(), book.sheets_metadata().to_vec(), workbook(content).ok());
     let struck = stream.as_ref().map_or_default(|stream| Struck::parse(&stream.bytes));
@@ -69,13 +69,15 @@ struct Struck {
 impl Struck {
     fn parse(stream: &[u8]) -> Self {
         let all = |wanted| {
-            cells(stream, 0).map_while(Result::ok).filter(move |(sort, ..)| *sort == wanted).map(|(_, data, _)| data)
+            cells(stream, 0).map_while(Result::ok).filter(move |(kind, ..)| *kind == wanted).map(|(_, data, _)| data)
         };
         // The format skips font index 4.
-        let fonts =
-            (0..4).chain(5..=u16::MAX).zip(all(FONT)).filter(|(_, font)| two(font, 2).is_ok_and(|flags| flags & 8 > 0));
+        let fonts = (0..4)
+            .chain(5..=u16::MAX)
+            .zip(all(FONT))
+            .filter(|(_, font)| u16_at(font, 2).is_ok_and(|flags| flags & 8 > 0));
         let fonts: BTreeSet<u16> = fonts.map(|(number, _)| number).collect();
-        let is_struck = |data: &[u8], at| two(data, at).is_ok_and(|font| fonts.contains(&font));
+        let is_struck = |data: &[u8], at| u16_at(data, at).is_ok_and(|font| fonts.contains(&font));
         let formats = (0..).zip(all(FORMAT)).filter(|(_, format)| is_struck(format, 0));
         let texts = (0..)
             .zip(shared_texts(stream).unwrap_or_default())
@@ -87,9 +89,9 @@ impl Struck {
 /// Returns the layout of the sheet with this number.
 fn layout(stream: &[u8], number: usize, struck: &Struck) -> Option<Layout> {
     let mut layout = Layout::default();
-    for (sort, data, _) in cells(stream, *places(stream).ok()?.get(number)?).map_while(Result::ok) {
-        let field = |offset| two(data, offset).map_or(0, u32::from);
-        match sort {
+    for (kind, data, _) in cells(stream, *sheet_offsets(stream).ok()?.get(number)?).map_while(Result::ok) {
+        let field = |offset| u16_at(data, offset).map_or(0, u32::from);
+        match kind {
             ROW if field(12) & 0x20 > 0 => layout.rows.push(field(0)..field(0) + 1),
             COLUMNS if field(8) & 1 > 0 => layout.columns.push(field(0)..field(2) + 1),
             MERGED => {
@@ -103,7 +105,7 @@ fn layout(stream: &[u8], number: usize, struck: &Struck) -> Option<Layout> {
                     cells.filter(|(_, at)| struck.formats.contains(&field(*at))).map(|(column, _)| (field(0), column)),
                 );
             }
-            SHARED_LABEL if four(data, 6).is_ok_and(|text| struck.texts.contains(&text)) => {
+            SHARED_LABEL if u32_at(data, 6).is_ok_and(|text| struck.texts.contains(&text)) => {
                 _ = layout.struck.insert((field(0), field(2)));
             }
             SHARED_LABEL | FORMULA | NUMBER | SHORT_NUMBER if struck.formats.contains(&field(4)) => {
@@ -120,23 +122,23 @@ fn clear_formulas(content: &mut [u8]) -> Result<(), Refusal> {
     let stream = workbook(content)?;
     let mut lengths = Vec::new();
     let mut read = 0;
-    for place in places(&stream.bytes)? {
+    for place in sheet_offsets(&stream.bytes)? {
         let mut end = place;
         for record in cells(&stream.bytes, place) {
-            let (sort, data, next) = record?;
-            if sort == FORMULA && data.len() > FORMULA_LENGTH + 1 {
+            let (kind, data, next) = record?;
+            if kind == FORMULA && data.len() > FORMULA_LENGTH + 1 {
                 lengths.push(next - data.len() + FORMULA_LENGTH);
             }
             end = next;
         }
         read += end - place;
         if read > stream.bytes.len() {
-            return Err(SHARED);
+            return Err(OVERLAPPING_SHEETS);
         }
     }
     for offset in lengths.into_iter().flat_map(|offset| [offset, offset + 1]) {
-        let place = stream.place(offset).ok_or(CUT)?;
-        *content.get_mut(place).ok_or(CUT)? = 0;
+        let place = stream.place(offset).ok_or(TRUNCATED)?;
+        *content.get_mut(place).ok_or(TRUNCATED)? = 0;
     }
     Ok(())
 }
@@ -149,9 +151,9 @@ pub(super) fn records(stream: &[u8], from: usize) -> impl Iterator<Item = Result
             return None;
         }
         let record = || {
-            let (sort, length) = (two(stream, offset)?, usize::from(two(stream, offset + 2)?));
+            let (kind, length) = (u16_at(stream, offset)?, usize::from(u16_at(stream, offset + 2)?));
             let start = offset + 4;
-            Ok((sort, stream.get(start..start + length).ok_or(CUT)?, start + length))
+            Ok((kind, stream.get(start..start + length).ok_or(TRUNCATED)?, start + length))
         };
         let record = record();
         offset = record.as_ref().map_or(usize::MAX, |(_, _, next)| *next);
@@ -159,8 +161,8 @@ pub(super) fn records(stream: &[u8], from: usize) -> impl Iterator<Item = Result
     })
 }
 
-const BEGIN: u16 = 0x0809;
-pub(super) const FINISH: u16 = 0x000A;
+const BOF: u16 = 0x0809;
+pub(super) const EOF: u16 = 0x000A;
 const SHEET: u16 = 0x0085;
 const ROW: u16 = 0x0208;
 const COLUMNS: u16 = 0x007D;
@@ -175,31 +177,31 @@ const FORMULA: u16 = 0x0006;
 /// The offset of the length field in a formula record.
 const FORMULA_LENGTH: usize = 20;
 
-const SHARED: Refusal = Broken(msg!("xls-sheets-overlap"));
+const OVERLAPPING_SHEETS: Refusal = Broken(msg!("xls-sheets-overlap"));
 
 /// Returns the offsets of the sheets.
-fn places(stream: &[u8]) -> Result<Vec<usize>, Refusal> {
+fn sheet_offsets(stream: &[u8]) -> Result<Vec<usize>, Refusal> {
     let mut places = Vec::new();
     for record in records(stream, 0) {
         match record? {
-            (SHEET, data, _) => places.push(size(four(data, 0)?)),
-            (FINISH, ..) => break,
+            (SHEET, data, _) => places.push(size(u32_at(data, 0)?)),
+            (EOF, ..) => break,
             _ => {}
         }
     }
-    if places.iter().any(|place| *place >= stream.len()) { Err(CUT) } else { Ok(places) }
+    if places.iter().any(|place| *place >= stream.len()) { Err(TRUNCATED) } else { Ok(places) }
 }
 
 /// Iterates over the records of the sheet at an offset. Records of embedded charts are yielded as empty and untyped.
 fn cells(stream: &[u8], place: usize) -> impl Iterator<Item = Result<(u16, &[u8], usize), Refusal>> {
     let mut depth = 0_usize;
     records(stream, place).map_while(move |record| {
-        let Ok((sort, _, next)) = record else { return Some(record) };
-        match sort {
-            BEGIN => depth += 1,
+        let Ok((kind, _, next)) = record else { return Some(record) };
+        match kind {
+            BOF => depth += 1,
             // calamine also stops at an end marker that has no matching start.
-            FINISH if depth <= 1 => return None,
-            FINISH => depth -= 1,
+            EOF if depth <= 1 => return None,
+            EOF => depth -= 1,
             _ if depth <= 1 => return Some(record),
             _ => {}
         }
@@ -211,12 +213,12 @@ fn cells(stream: &[u8], place: usize) -> impl Iterator<Item = Result<(u16, &[u8]
 fn check_layout(stream: &[u8], most: u64) -> Result<(), Refusal> {
     let texts: Vec<u64> = shared_texts(stream)?.into_iter().map(|(length, _)| length).collect();
     let (mut read, mut taken) = (0, 0_u64);
-    for place in places(stream)? {
+    for place in sheet_offsets(stream)? {
         let (bytes, end) = sheet(stream, place, &texts)?;
         // Records shared by several sheets would be loaded once per sheet.
         read += end - place;
         if read > stream.len() {
-            return Err(SHARED);
+            return Err(OVERLAPPING_SHEETS);
         }
         taken = taken.saturating_add(bytes);
         if taken > most {
@@ -230,13 +232,13 @@ fn check_layout(stream: &[u8], most: u64) -> Result<(), Refusal> {
 fn sheet(stream: &[u8], place: usize, texts: &[u64]) -> Result<(u64, usize), Refusal> {
     let (mut copied, mut end) = (0_u64, place);
     for record in cells(stream, place) {
-        let (sort, data, next) = record?;
+        let (kind, data, next) = record?;
         end = next;
-        match sort {
+        match kind {
             FORMULA if data.get(FORMULA_LENGTH..FORMULA_LENGTH + 2) != Some(&[0, 0][..]) => {
                 return Err(Broken(msg!("xls-formulas-overlap")));
             }
-            SHARED_LABEL => copied = copied.saturating_add(texts.get(size(four(data, 6)?)).copied().unwrap_or(0)),
+            SHARED_LABEL => copied = copied.saturating_add(texts.get(size(u32_at(data, 6)?)).copied().unwrap_or(0)),
             _ => {}
         }
     }
@@ -283,8 +285,8 @@ mod tests {
     /// Builds a stream with one sheet of these records.
     fn stream(sheets: u8, records: &[(u16, &[u8])]) -> Vec<u8> {
         let mut stream = Vec::new();
-        let mut put = |sort: u16, data: &[u8]| {
-            stream.extend_from_slice(&sort.to_le_bytes());
+        let mut put = |kind: u16, data: &[u8]| {
+            stream.extend_from_slice(&kind.to_le_bytes());
             stream.extend_from_slice(&u16::try_from(data.len()).unwrap().to_le_bytes());
             stream.extend_from_slice(data);
         };
@@ -292,12 +294,12 @@ mod tests {
         for _ in 0..sheets {
             put(SHEET, &[&place.to_le_bytes()[..], &[0, 0]].concat());
         }
-        put(FINISH, &[]);
-        put(BEGIN, &[0; 16]);
-        for (sort, data) in records {
-            put(*sort, data);
+        put(EOF, &[]);
+        put(BOF, &[0; 16]);
+        for (kind, data) in records {
+            put(*kind, data);
         }
-        put(FINISH, &[]);
+        put(EOF, &[]);
         stream
     }
 
@@ -308,7 +310,7 @@ mod tests {
                 .map(drop)
                 .map_err(|error| error.kind())
         };
-        assert_eq!((read(1 << 20), read(10 * CELL)), (Ok(()), Err(ErrorKind::Broken)));
+        assert_eq!((read(1 << 20), read(10 * CELL_BYTES)), (Ok(()), Err(ErrorKind::Broken)));
     }
 
     #[test]
@@ -327,8 +329,8 @@ mod tests {
     #[test]
     fn overlapping_sheets_are_rejected() {
         let cells = [(0x0203_u16, &[0_u8; 14][..]); 20];
-        assert_eq!(check_layout(&stream(1, &cells), 100 * CELL), Ok(()));
-        assert_eq!(check_layout(&stream(9, &cells), 100 * CELL), Err(SHARED));
+        assert_eq!(check_layout(&stream(1, &cells), 100 * CELL_BYTES), Ok(()));
+        assert_eq!(check_layout(&stream(9, &cells), 100 * CELL_BYTES), Err(OVERLAPPING_SHEETS));
     }
 
     #[test]

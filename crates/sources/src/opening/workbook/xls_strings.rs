@@ -1,12 +1,12 @@
 //! Measures the shared strings of an `.xls` workbook.
 
 use super::compound::Refusal::{self, Broken};
-use super::compound::{CUT, four, size, two};
-use super::xls::{FINISH, records};
+use super::compound::{TRUNCATED, size, u16_at, u32_at};
+use super::xls::{EOF, records};
 use saylau_i18n::message::msg;
 
-const TEXTS: u16 = 0x00FC;
-const GOES_ON: u16 = 0x003C;
+const SHARED_STRINGS: u16 = 0x00FC;
+const CONTINUE: u16 = 0x003C;
 
 /// Returns each shared string's maximum UTF-8 length and its formatting runs. A run has four bytes, two of which are
 /// the font.
@@ -14,18 +14,18 @@ pub(super) fn shared_texts(stream: &[u8]) -> Result<Vec<(u64, Vec<u8>)>, Refusal
     let mut pieces: Vec<&[u8]> = Vec::new();
     let mut within = false;
     for record in records(stream, 0) {
-        let (sort, data, _) = record?;
-        within = match sort {
-            TEXTS if !pieces.is_empty() => return Err(Broken(msg!("xls-two-string-tables"))),
-            TEXTS => {
-                pieces.push(data.get(8..).ok_or(CUT)?);
+        let (kind, data, _) = record?;
+        within = match kind {
+            SHARED_STRINGS if !pieces.is_empty() => return Err(Broken(msg!("xls-two-string-tables"))),
+            SHARED_STRINGS => {
+                pieces.push(data.get(8..).ok_or(TRUNCATED)?);
                 true
             }
-            GOES_ON if within => {
+            CONTINUE if within => {
                 pieces.push(data);
                 true
             }
-            FINISH => break,
+            EOF => break,
             _ => false,
         };
     }
@@ -37,7 +37,7 @@ pub(super) fn shared_texts(stream: &[u8]) -> Result<Vec<(u64, Vec<u8>)>, Refusal
     let mut texts = Texts { pieces: pieces.into_iter(), rest: &[] };
     let mut lengths = Vec::new();
     while !texts.rest.is_empty() || texts.next_piece() {
-        lengths.push(texts.length_of_next()?);
+        lengths.push(texts.next_string()?);
     }
     Ok(lengths)
 }
@@ -56,25 +56,25 @@ impl Texts<'_> {
     }
 
     fn take(&mut self, bytes: usize) -> Result<(), Refusal> {
-        self.rest = self.rest.get(bytes..).ok_or(CUT)?;
+        self.rest = self.rest.get(bytes..).ok_or(TRUNCATED)?;
         Ok(())
     }
 
     /// Skips a string, and returns its maximum length and its runs.
-    fn length_of_next(&mut self) -> Result<(u64, Vec<u8>), Refusal> {
+    fn next_string(&mut self) -> Result<(u64, Vec<u8>), Refusal> {
         if self.rest.is_empty() {
             return Ok((0, Vec::new()));
         }
-        let (letters, mut flags) = (two(self.rest, 0)?, *self.rest.get(2).ok_or(CUT)?);
+        let (letters, mut flags) = (u16_at(self.rest, 0)?, *self.rest.get(2).ok_or(TRUNCATED)?);
         self.take(3)?;
-        let mut beside = 0;
+        let mut trailing = 0;
         if flags & 8 != 0 {
-            beside += usize::from(two(self.rest, 0)?) * 4;
+            trailing += usize::from(u16_at(self.rest, 0)?) * 4;
             self.take(2)?;
         }
-        let (mut runs, runs_length) = (Vec::new(), beside);
+        let (mut runs, runs_length) = (Vec::new(), trailing);
         if flags & 4 != 0 {
-            beside += size(four(self.rest, 0)?);
+            trailing += size(u32_at(self.rest, 0)?);
             self.take(4)?;
         }
         let mut left = usize::from(letters);
@@ -86,20 +86,20 @@ impl Texts<'_> {
             if left > 0 {
                 // Each fragment of a string declares its own character width.
                 if !self.next_piece() {
-                    return Err(CUT);
+                    return Err(TRUNCATED);
                 }
-                flags = *self.rest.first().ok_or(CUT)?;
+                flags = *self.rest.first().ok_or(TRUNCATED)?;
                 self.take(1)?;
             }
         }
-        while beside > 0 {
+        while trailing > 0 {
             if self.rest.is_empty() && !self.next_piece() {
-                return Err(CUT);
+                return Err(TRUNCATED);
             }
-            let here = beside.min(self.rest.len());
+            let here = trailing.min(self.rest.len());
             runs.extend(self.rest[..here].iter().take(runs_length - runs.len()));
             self.take(here)?;
-            beside -= here;
+            trailing -= here;
         }
         Ok((3 * u64::from(letters), runs))
     }
@@ -113,8 +113,8 @@ mod tests {
     fn table(pieces: &[&[u8]]) -> Vec<u8> {
         let mut stream = Vec::new();
         for (number, piece) in pieces.iter().enumerate() {
-            let (sort, head) = if number == 0 { (TEXTS, &[0; 8][..]) } else { (GOES_ON, &[][..]) };
-            stream.extend(sort.to_le_bytes());
+            let (kind, head) = if number == 0 { (SHARED_STRINGS, &[0; 8][..]) } else { (CONTINUE, &[][..]) };
+            stream.extend(kind.to_le_bytes());
             stream.extend(u16::try_from(head.len() + piece.len()).unwrap().to_le_bytes());
             stream.extend([head, piece].concat());
         }
@@ -129,8 +129,8 @@ mod tests {
             shared_texts(&table(&pieces)).map(|texts| texts.iter().map(|(length, _)| *length).collect()),
             Ok(vec![15, 3])
         );
-        assert_eq!(shared_texts(&table(&pieces[..1])), Err(CUT));
-        assert_eq!(shared_texts(&table(&pieces[..2])), Err(CUT));
+        assert_eq!(shared_texts(&table(&pieces[..1])), Err(TRUNCATED));
+        assert_eq!(shared_texts(&table(&pieces[..2])), Err(TRUNCATED));
         assert_eq!(shared_texts(&[]), Ok(vec![]));
     }
 

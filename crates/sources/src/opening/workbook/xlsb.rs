@@ -10,7 +10,7 @@ use calamine::{Reader, Xlsb, XlsbError};
 use saylau_i18n::message::msg;
 use zip::ZipArchive;
 
-use super::compound::{four, size};
+use super::compound::{size, u32_at};
 use super::text::{Layout, SheetText};
 use super::xlsx::Parts;
 use super::{Format, Library, broken, cell};
@@ -78,29 +78,29 @@ fn sheets(workbook: &[u8]) -> BTreeMap<String, String> {
 
 /// Parses a leading UTF-16 string, and returns it with the remaining bytes.
 fn wide_text(bytes: &[u8]) -> Option<(String, &[u8])> {
-    let (text, rest) = bytes.get(4..)?.split_at_checked(size(four(bytes, 0).ok()?).checked_mul(2)?)?;
+    let (text, rest) = bytes.get(4..)?.split_at_checked(size(u32_at(bytes, 0).ok()?).checked_mul(2)?)?;
     Some((encoding_rs::UTF_16LE.decode_without_bom_handling(text).0.into_owned(), rest))
 }
 
 fn layout(cells: &[u8]) -> Layout {
-    let range = |record: &[u8], last| Some(four(record, 0).ok()?..four(record, last).ok()?.checked_add(1)?);
-    let all = |sort, (at, flag): (usize, u8), last| {
-        let hidden = records(cells, sort).filter(|record| record.get(at).is_some_and(|flags| flags & flag > 0));
+    let range = |record: &[u8], last| Some(u32_at(record, 0).ok()?..u32_at(record, last).ok()?.checked_add(1)?);
+    let all = |kind, (at, flag): (usize, u8), last| {
+        let hidden = records(cells, kind).filter(|record| record.get(at).is_some_and(|flags| flags & flag > 0));
         hidden.filter_map(|record| range(record, last)).collect()
     };
-    let merged = records(cells, MERGED).map(|record| [0, 4, 8, 12].map(|at| four(record, at).unwrap_or(0))).collect();
+    let merged = records(cells, MERGED).map(|record| [0, 4, 8, 12].map(|at| u32_at(record, at).unwrap_or(0))).collect();
     Layout { rows: all(ROW, (11, 0x10), 0), columns: all(COLUMNS, (16, 1), 4), merged, ..Layout::default() }
 }
 
-/// Returns the records of type `sort` in an archive member.
-fn records(mut member: &[u8], sort: u16) -> impl Iterator<Item = &[u8]> {
+/// Returns the records of type `kind` in an archive member.
+fn records(mut member: &[u8], kind: u16) -> impl Iterator<Item = &[u8]> {
     let all = std::iter::from_fn(move || {
-        let (sort, length) = head(&mut member)?;
+        let (kind, length) = head(&mut member)?;
         let record;
         (record, member) = member.split_at_checked(usize::try_from(length).ok()?)?;
-        Some((sort, record))
+        Some((kind, record))
     });
-    all.filter_map(move |(own, record)| (own == sort).then_some(record))
+    all.filter_map(move |(own, record)| (own == kind).then_some(record))
 }
 
 /// Reads the type and length of the next record.
@@ -111,7 +111,7 @@ fn head(records: &mut &[u8]) -> Option<(u16, u64)> {
         Some(*first)
     };
     let first = next()?;
-    let sort = if first < 0x80 { u16::from(first) } else { u16::from(first & 0x7F) | u16::from(next()? & 0x7F) << 7 };
+    let kind = if first < 0x80 { u16::from(first) } else { u16::from(first & 0x7F) | u16::from(next()? & 0x7F) << 7 };
     let mut length = 0;
     for group in 0..4 {
         let byte = next()?;
@@ -120,7 +120,7 @@ fn head(records: &mut &[u8]) -> Option<(u16, u64)> {
             break;
         }
     }
-    Some((sort, length))
+    Some((kind, length))
 }
 
 #[cfg(test)]
@@ -134,9 +134,9 @@ mod tests {
     use super::*;
 
     /// Builds a record shorter than 128 bytes.
-    fn record(sort: &[u8], fields: &[u32]) -> Vec<u8> {
+    fn record(kind: &[u8], fields: &[u32]) -> Vec<u8> {
         let bytes: Vec<u8> = fields.iter().flat_map(|field| field.to_le_bytes()).collect();
-        [sort, &[u8::try_from(bytes.len()).unwrap()], &bytes].concat()
+        [kind, &[u8::try_from(bytes.len()).unwrap()], &bytes].concat()
     }
 
     #[test]

@@ -59,9 +59,8 @@ impl<'c> Parts<'c> {
         let mut book = ZipArchive::new(Cursor::new(content)).ok()?;
         let workbook = member(&mut book, "xl/workbook.xml")?;
         let sheets = pairs(&workbook, "sheet", ("name", "id"));
-        let is_uncalculated = events(&workbook).any(|event| {
-            matches!(event, Event::Start(start) if matches!(attribute(&start, "fullCalcOnLoad").as_deref(), Some("1" | "true")))
-        });
+        let is_uncalculated =
+            events(&workbook).any(|event| matches!(event, Event::Start(start) if is_true(&start, "fullCalcOnLoad")));
         let targets = pairs(&member(&mut book, "xl/_rels/workbook.xml.rels")?, "Relationship", ("Id", "Target"));
         let mut styled = |name| {
             member(&mut book, name).filter(|xml| has(xml, "superscript") || has(xml, "strike")).unwrap_or_default()
@@ -185,6 +184,10 @@ impl Runs {
     }
 }
 
+fn is_true(start: &BytesStart, key: &str) -> bool {
+    matches!(attribute(start, key).as_deref(), Some("1" | "true"))
+}
+
 fn is_on(flag: &BytesStart) -> bool {
     !matches!(attribute(flag, "val").as_deref(), Some("0" | "false"))
 }
@@ -241,18 +244,17 @@ fn parse_marks(xml: &[u8], styled: &Styled) -> Marks {
     // The 1-based position of the current cell.
     let (mut row, mut column) = (0_u32, 0_u32);
     let number = |start: &BytesStart, key: &str| attribute(start, key)?.parse::<u32>().ok();
-    let is_hidden = |start: &BytesStart| matches!(attribute(start, "hidden").as_deref(), Some("1" | "true"));
     for event in events(xml) {
         cell.runs.take(&event);
         match event {
             Event::Start(start) => match start.local_name().as_ref() {
-                "col" if is_hidden(&start) => {
+                "col" if is_true(&start, "hidden") => {
                     let range = number(&start, "min").zip(number(&start, "max"));
                     marks.layout.columns.extend(range.map(|(first, last)| first.saturating_sub(1)..last));
                 }
                 "row" => {
                     (row, column) = (number(&start, "r").unwrap_or(row.saturating_add(1)), 0);
-                    marks.layout.rows.extend(is_hidden(&start).then(|| row.saturating_sub(1)..row));
+                    marks.layout.rows.extend(is_true(&start, "hidden").then(|| row.saturating_sub(1)..row));
                 }
                 "c" => {
                     column = attribute(&start, "r").map_or(column.saturating_add(1), |name| column_of(&name));
