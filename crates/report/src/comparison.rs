@@ -6,15 +6,16 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
 use serde::Serialize;
-use serde_json::Value;
+use serde_json::{Map, Value};
 
 use saylau_tally::correction::Corrected;
-use saylau_tally::count::{ContestCount, Count, StationCount};
-use saylau_tally::election::Constituency;
-use saylau_tally::outcome::{Determination, Outcome};
+use saylau_tally::count::{ContestCount, Count};
+use saylau_tally::outcome::Outcome;
 use saylau_tally::text::Id;
 
 use crate::findings_csv;
+use crate::format::render_error;
+use crate::view::lookup;
 use saylau_record::error::Error;
 use saylau_record::record::{Record, record_at};
 use saylau_record::result_file::result_file;
@@ -148,10 +149,8 @@ pub fn compare(first: &Path, second: &Path) -> Result<Comparison, Error> {
     }
     let members = differing_fields(a, b)?;
     let compared = a.election.contests.iter().map(|contest| compare_contest(&left, &right, &contest.id));
-    let compared: Vec<_> = compared.collect();
     let (gone, new) = (subtract(&left.findings, &right.findings), subtract(&right.findings, &left.findings));
     let contests: Vec<_> = compared
-        .into_iter()
         .filter(|diff| !(diff.outcomes.is_empty() && diff.sums.is_empty() && diff.stations.is_empty()))
         .collect();
     Ok(Comparison {
@@ -199,21 +198,18 @@ impl LoadedResult {
         }
     }
 
-    fn constituency(&self, contest: &Id, constituency: &Id) -> Option<&Constituency> {
-        self.record.election.contest(contest)?.constituency(constituency)
-    }
-
     fn figures(&self, contest: &Id, constituency: &Id, count: &Count) -> BTreeMap<Corrected, u64> {
-        let options = self.constituency(contest, constituency).map_or(&[][..], |ballot| &ballot.options);
+        let options =
+            lookup::paper(&self.record.election, contest, constituency).map_or(&[][..], |ballot| &ballot.options);
         let votes = options.iter().zip(&count.votes);
         let votes = votes.map(|(option, votes)| (Corrected::Option(option.id.clone()), *votes));
         let accounts = count.accounts.iter().map(|(account, figure)| (Corrected::Account(*account), figure.sum));
         votes.chain(accounts).collect()
     }
 
-    fn stations(&self, contest: &Id) -> BTreeMap<(&Id, &Id), &StationCount> {
+    fn stations(&self, contest: &Id) -> BTreeMap<(&Id, &Id), &Count> {
         let counts = self.counts.iter().filter(|count| count.contest == *contest);
-        counts.flat_map(|count| &count.stations).map(|row| ((&row.constituency, &row.station), row)).collect()
+        counts.flat_map(|count| &count.stations).map(|row| ((&row.constituency, &row.station), &row.count)).collect()
     }
 
     fn sums(&self, contest: &Id) -> BTreeMap<&Id, &Count> {
@@ -224,14 +220,13 @@ impl LoadedResult {
     fn outcomes(&self, contest: &Id) -> BTreeMap<&Id, &Outcome> {
         let results = self.record.results.iter().filter(|result| result.contest == *contest);
         let all = results.flat_map(|result| &result.determinations);
-        all.map(|determination: &Determination| (&determination.constituency, &determination.outcome)).collect()
+        all.map(|determination| (&determination.constituency, &determination.outcome)).collect()
     }
 }
 
 fn compare_contest(left: &LoadedResult, right: &LoadedResult, contest: &Id) -> ComparedContest {
     let (a, b) = (left.outcomes(contest), right.outcomes(contest));
-    let constituencies: BTreeSet<_> = a.keys().chain(b.keys()).copied().collect();
-    let outcomes = constituencies.into_iter().filter(|id| a.get(id) != b.get(id)).map(|id| ComparedOutcome {
+    let outcomes = all_keys(&a, &b).filter(|id| a.get(id) != b.get(id)).map(|id| ComparedOutcome {
         constituency: id.clone(),
         first: a.get(id).map(|outcome| (*outcome).clone()),
         second: b.get(id).map(|outcome| (*outcome).clone()),
@@ -243,14 +238,10 @@ fn compare_contest(left: &LoadedResult, right: &LoadedResult, contest: &Id) -> C
         compare_figures(constituency, station, figures_in(left, a), figures_in(right, b))
     };
     let (a, b) = (left.sums(contest), right.sums(contest));
-    let ids: BTreeSet<_> = a.keys().chain(b.keys()).copied().collect();
-    let sums = ids.into_iter().filter_map(|id| figures(id, None, a.get(id).copied(), b.get(id).copied()));
+    let sums = all_keys(&a, &b).filter_map(|id| figures(id, None, a.get(id).copied(), b.get(id).copied()));
     let (a, b) = (left.stations(contest), right.stations(contest));
-    let ids: BTreeSet<_> = a.keys().chain(b.keys()).copied().collect();
-    let stations = ids.into_iter().filter_map(|id| {
-        let count = |rows: &BTreeMap<(&Id, &Id), &StationCount>| rows.get(&id).map(|row| row.count.clone());
-        figures(id.0, Some(id.1), count(&a).as_ref(), count(&b).as_ref())
-    });
+    let stations =
+        all_keys(&a, &b).filter_map(|id| figures(id.0, Some(id.1), a.get(&id).copied(), b.get(&id).copied()));
     ComparedContest {
         contest: contest.clone(),
         outcomes: outcomes.collect(),
@@ -288,14 +279,15 @@ fn compare_figures(
 /// Returns the names of the record fields that differ, ignoring `program`. Stations, findings and rejected rows are
 /// covered by the record's digests.
 fn differing_fields(a: &Record, b: &Record) -> Result<Vec<String>, Error> {
-    let value = |record: &Record| {
-        serde_json::to_value(record).map_err(|error| Error::Document { file: "record.json", reason: error.to_string() })
-    };
+    let value = |record: &Record| serde_json::to_value(record).map_err(render_error("record.json"));
     let (a, b) = (value(a)?, value(b)?);
-    let names = |value: &Value| value.as_object().into_iter().flat_map(|members| members.keys().cloned()).collect();
-    let all: BTreeSet<String> = [names(&a), names(&b)].into_iter().flat_map(|names: Vec<String>| names).collect();
-    let is_compared = |name: &String| name != "program";
-    Ok(all.into_iter().filter(|name| is_compared(name) && a.get(name) != b.get(name)).collect())
+    let names: BTreeSet<&String> = [&a, &b].into_iter().filter_map(Value::as_object).flat_map(Map::keys).collect();
+    Ok(names.into_iter().filter(|name| *name != "program" && a.get(name) != b.get(name)).cloned().collect())
+}
+
+/// Returns the keys of both maps, in order.
+fn all_keys<K: Copy + Ord, V>(a: &BTreeMap<K, V>, b: &BTreeMap<K, V>) -> impl Iterator<Item = K> + use<K, V> {
+    a.keys().chain(b.keys()).copied().collect::<BTreeSet<_>>().into_iter()
 }
 
 /// Returns the multiset difference of `all` and `others`.

@@ -6,7 +6,7 @@ use std::sync::{Arc, OnceLock};
 
 use std::path::Path;
 
-use base16ct::lower::encode_string as hexadecimal;
+use base16ct::lower::encode_string as to_hex;
 use saylau_i18n::message::{ToMessage, msg};
 use saylau_tally::annulment::AnnulledStation;
 use saylau_tally::count::{ContestCount, ContestSums};
@@ -116,7 +116,7 @@ fn render_results(
         }
         Ok(())
     })?;
-    Ok((hexadecimal(&hasher.finalize()), bytes))
+    Ok((to_hex(&hasher.finalize()), bytes))
 }
 
 impl Documents {
@@ -174,7 +174,7 @@ impl Documents {
             secrecy::withhold_digests(&mut sources, policy.definition_has_digests);
         }
         let inputs = digest::list_of(&sources);
-        let rows_set_aside = u64::try_from(certification.set_aside.len()).unwrap_or(u64::MAX);
+        let rows_set_aside = certification.set_aside.len() as u64;
         let correct = |all| {
             let (made, withheld) = split_withheld(all, &secrecy.merged, &sums);
             let (election, edition) = (certification.election, certification.edition.law());
@@ -255,7 +255,7 @@ impl Documents {
             (record.closeness, record.certainty) = record.nearness(edition);
         }
         let bytes = record.to_bytes()?;
-        let page = html::render_with(&record, stations.clone(), &[])?;
+        let page = html::render_report(&record, stations.clone(), &[], false)?;
         files.extend([
             (outcome_csv::FILE, outcome_csv(&record)?),
             ("record.json", bytes),
@@ -302,7 +302,7 @@ impl Documents {
     ///
     /// Returns an error if the record cannot be serialised or the page cannot be rendered.
     pub fn page_alone(&self) -> Result<Vec<u8>, Error> {
-        html::render_standalone(&self.record, self.stations.clone())
+        html::render_report(&self.record, self.stations.clone(), &[], true)
     }
 
     /// Returns the SHA-256 digest of `record.json`, which identifies the whole result.
@@ -318,6 +318,10 @@ pub(crate) fn render_page(record: &Record, results: &[u8], signed: &[Id]) -> Res
     html::render(record, &counts, signed)
 }
 
+fn overflow(contest: &Contest) -> Error {
+    Error::Overflow { contest: contest.id.to_string() }
+}
+
 /// Returns the rows to publish. Those that reveal how someone voted are merged if the secrecy policy says so.
 fn rows_to_publish<'a>(
     certification: &Certification,
@@ -327,7 +331,7 @@ fn rows_to_publish<'a>(
     for (index, ((contest, bound), count)) in certification.bounds().zip(counts).enumerate() {
         let merging = policy.merging.get(index).copied().unwrap_or(Merging::Off);
         let (count, merged) = merge(contest, &count, merging, bound, &policy.together)
-            .map_err(|_| Error::Overflow { contest: contest.id.to_string() })?
+            .map_err(|_| overflow(contest))?
             .map_or((count, Vec::new()), |(count, merged)| (Cow::Owned(count), merged));
         rows.push(count);
         all.extend(merged);
@@ -339,8 +343,7 @@ fn rows_to_publish<'a>(
 fn secrecy_findings(certification: &Certification, counts: &[Cow<ContestCount>]) -> Result<Vec<Finding>, Error> {
     let mut findings = Vec::new();
     for ((contest, bound), count) in certification.bounds().zip(counts) {
-        let found = secrecy::findings(contest, count, bound)
-            .map_err(|_| Error::Overflow { contest: contest.id.to_string() })?;
+        let found = secrecy::findings(contest, count, bound).map_err(|_| overflow(contest))?;
         findings.extend(found.into_iter().map(|(row, finding)| finding.about(&contest.id).station(&row)));
     }
     Ok(findings)
@@ -384,7 +387,7 @@ fn ordered_counts<'a>(certification: &Certification<'a>) -> Result<Vec<Cow<'a, C
 fn sum_counts(certification: &Certification, counts: &[Cow<ContestCount>]) -> Result<Vec<ContestSums>, Error> {
     let mut sums = Vec::new();
     for (contest, count) in certification.election.contests.iter().zip(counts) {
-        let mut sum = count.sums().map_err(|_| Error::Overflow { contest: contest.id.to_string() })?;
+        let mut sum = count.sums().map_err(|_| overflow(contest))?;
         if let Some(kept) = certification.paths.iter().find(|kept| kept.contest == contest.id) {
             sum.paths.clone_from(&kept.paths);
         }
@@ -422,13 +425,9 @@ pub fn write(out: &Path, certification: &Certification) -> Result<Written, Error
 
 /// Like [`Documents::disclosed_with`], but reads both results from disk.
 pub(crate) fn find_disclosure(former: &Path, out: &Path) -> Result<Option<Disclosed>, Error> {
-    match record_at(out) {
-        Ok(record) => {
-            let results = result_file(&out.join(RESULTS))?;
-            find_disclosure_with(former, &record, || &results)
-        }
-        Err(_) => Ok(None),
-    }
+    let Ok(record) = record_at(out) else { return Ok(None) };
+    let results = result_file(&out.join(RESULTS))?;
+    find_disclosure_with(former, &record, || &results)
 }
 
 fn find_disclosure_with<'r>(

@@ -2,8 +2,6 @@
 
 use std::cmp::Reverse;
 
-use csv::{Terminator, WriterBuilder};
-
 use saylau_tally::count::Account;
 use saylau_tally::election::{ContestKind, Election};
 use saylau_tally::finding::{Acceptance, Code, Finding, Place, Severity};
@@ -12,6 +10,7 @@ use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language};
 
 use crate::comparison::ComparedFinding;
+use crate::format::{WordsExt, csv_writer, render_error};
 use saylau_i18n::{Values, Words, tr};
 use saylau_record::cell;
 use saylau_record::error::Error;
@@ -29,6 +28,8 @@ const ABOUT_A_PLACE: [Code; 8] = [
     Code::RunoffLacksRegion,
     Code::ControlFigureDiffers,
 ];
+
+const FILE: &str = "findings.csv";
 
 /// The header row.
 pub(crate) const HEADER: [&str; 10] =
@@ -57,18 +58,22 @@ fn sort_key(finding: &Finding) -> impl Ord + '_ {
 pub(crate) fn summarize(ordered: &[ListedFinding], rows_set_aside: u64) -> FindingsRecord {
     let mut counts: Vec<FindingCount> = Vec::new();
     for ListedFinding { accepted, finding } in ordered {
-        let same = counts.last().is_some_and(|last| last.code == finding.code && last.severity == finding.severity);
-        if !same {
-            let (code, severity) = (finding.code.clone(), finding.severity);
-            counts.push(FindingCount { code, severity, found: 0, accepted: 0 });
-        }
-        if let Some(count) = counts.last_mut() {
-            count.found += 1;
-            count.accepted += u64::from(*accepted);
-        }
+        count_finding(&mut counts, &finding.code, finding.severity, *accepted);
     }
     let listed = ordered.iter().enumerate().filter(|(index, entry)| is_listed(*index, &entry.finding.code));
     FindingsRecord { counts, listed: listed.map(|(_, entry)| entry.clone()).collect(), rows_set_aside }
+}
+
+/// Counts a finding. Findings with the same code and severity must be consecutive.
+fn count_finding(counts: &mut Vec<FindingCount>, code: &str, severity: Severity, accepted: bool) {
+    let accepted = u64::from(accepted);
+    match counts.last_mut() {
+        Some(last) if last.code == code && last.severity == severity => {
+            last.found += 1;
+            last.accepted += accepted;
+        }
+        _ => counts.push(FindingCount { code: code.to_owned(), severity, found: 1, accepted }),
+    }
 }
 
 /// Returns `true` if the record lists the finding with this code at the zero-based `index` of the file.
@@ -98,15 +103,13 @@ pub(crate) fn extract_listed(bytes: &[u8]) -> Result<Vec<u8>, String> {
 /// options.
 pub(crate) fn write(ordered: &[ListedFinding], election: Option<&Election>) -> Result<Vec<u8>, Error> {
     let words = Words::of(Language::English);
-    let mut writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(Vec::new());
-    writer.write_record(HEADER).map_err(|error| render_error(&error))?;
+    let mut writer = csv_writer();
+    writer.write_record(HEADER).map_err(render_error(FILE))?;
     for listed in ordered {
         let row = format_row(listed, election, &words);
-        writer
-            .write_record(row.iter().map(|cell| cell::defuse(cell).into_owned()))
-            .map_err(|error| render_error(&error))?;
+        writer.write_record(row.iter().map(|cell| cell::defuse(cell).into_owned())).map_err(render_error(FILE))?;
     }
-    writer.into_inner().map_err(|error| render_error(&error))
+    writer.into_inner().map_err(render_error(FILE))
 }
 
 fn format_row(
@@ -137,7 +140,9 @@ fn format_values(finding: &Finding) -> String {
 
 /// Returns the message of a finding in the language of `words`.
 pub(crate) fn message(finding: &Finding, election: Option<&Election>, words: &Words) -> String {
-    if let Some(Value::Text(row)) = finding.values.get(WITHHELD) {
+    // Unlike `Finding::text`, this ignores the identifiers of options.
+    let text = |name: &str| if let Value::Text(text) = finding.values.get(name)? { Some(text.as_str()) } else { None };
+    if let Some(row) = text(WITHHELD) {
         return tr!(words, "figures-withheld", row);
     }
     let contests = election.into_iter().flat_map(|election| &election.contests);
@@ -146,36 +151,30 @@ pub(crate) fn message(finding: &Finding, election: Option<&Election>, words: &Wo
     // Findings have no constituency, so take the name from the first ballot paper that has the option.
     let name = |id: &Id| {
         let option = constituencies.clone().find_map(|constituency| constituency.option(id));
-        option.map_or_else(|| id.to_string(), |option| option.name.get(words.language()).to_owned())
+        option.map_or_else(|| id.to_string(), |option| words.translate(&option.name))
     };
-    let values = Values::of(&finding.values, words, name);
-    let line = match finding.values.get("line") {
-        // The value is an account's key; show its translated name instead.
-        Some(Value::Text(text)) => Account::from_name(text),
-        _ => None,
-    };
-    let values = match line {
-        Some(account) => values.text("line", words.message(&format!("account-{}", account.name()))),
-        None => values,
-    };
+    let mut values = Values::of(&finding.values, words, name);
+    // The value is an account's key; show its translated name instead.
+    if let Some(account) = text("line").and_then(Account::from_name) {
+        values = values.text("line", words.account(account));
+    }
     // Text from election.toml is stored under one key per language.
-    let values = match finding.values.get(words.language().code()) {
-        Some(Value::Text(text)) => values.text("text", text),
-        _ => values,
-    };
+    if let Some(translation) = text(words.language().code()) {
+        values = values.text("text", translation);
+    }
     let contest = election.zip(finding.contest.as_ref()).and_then(|(election, id)| election.contest(id));
     let is_senate = contest.is_some_and(|contest| contest.kind == ContestKind::Senate);
     let values = values.text("places", if is_senate { "regions" } else { "constituencies" });
-    let text_so_far = words.say(&format!("finding-{}", finding.code), &values);
-    let takes_prefix = ABOUT_A_PLACE.iter().any(|code| finding.code == *code);
-    ["place", "region", "constituency"].into_iter().fold(text_so_far, |text_so_far, part| {
-        match finding.values.get(part) {
-            Some(Value::Text(name)) if takes_prefix => {
-                words.say(&format!("within-{part}"), &Values::default().text("name", name).text("said", text_so_far))
+    let mut message = words.say(&format!("finding-{}", finding.code), &values);
+    if ABOUT_A_PLACE.iter().any(|code| finding.code == *code) {
+        for part in ["place", "region", "constituency"] {
+            if let Some(name) = text(part) {
+                message =
+                    words.say(&format!("within-{part}"), &Values::default().text("name", name).text("said", message));
             }
-            _ => text_so_far,
         }
-    })
+    }
+    message
 }
 
 /// Formats a location as compilers do: `protocols.csv:12:3`.
@@ -235,13 +234,7 @@ pub(crate) fn parse_counts(bytes: &[u8], acceptances: &[Acceptance]) -> Result<V
         if counts.last().is_some_and(order) {
             return Err(format!("row {line}, `{}`, out of order by severity and code", cell(0)));
         }
-        if counts.last().is_none_or(|last| last.code != cell(0) || last.severity != severity) {
-            counts.push(FindingCount { code: cell(0).to_owned(), severity, found: 0, accepted: 0 });
-        }
-        if let Some(count) = counts.last_mut() {
-            count.found += 1;
-            count.accepted += u64::from(accepted);
-        }
+        count_finding(&mut counts, cell(0), severity, accepted);
     }
     Ok(counts)
 }
@@ -309,8 +302,4 @@ pub(crate) fn parse_rows(bytes: &[u8]) -> Result<Vec<ComparedFinding>, String> {
         Ok(ComparedFinding { code, severity, contest, station: cell(7), message: cell(8) })
     };
     csv::Reader::from_reader(bytes).records().map(row).collect()
-}
-
-fn render_error(error: &dyn std::fmt::Display) -> Error {
-    Error::Document { file: "findings.csv", reason: error.to_string() }
 }

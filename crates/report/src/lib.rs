@@ -38,6 +38,7 @@ mod comparison;
 mod documents;
 mod export;
 mod findings_csv;
+mod format;
 mod html;
 mod observed;
 mod outcome_csv;

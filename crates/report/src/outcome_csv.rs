@@ -5,7 +5,6 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use csv::{Terminator, WriterBuilder};
 use saylau_record::cell::defuse;
 use saylau_record::error::Error;
 use saylau_record::record::Record;
@@ -17,6 +16,7 @@ use saylau_tally::share::Share;
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Language;
 
+use crate::format::{csv_writer, render_error};
 use crate::terminal::summary::share_base;
 use crate::view::list_results::ListResults;
 use crate::view::ranked::active_votes;
@@ -48,9 +48,10 @@ pub(crate) struct Row<'r> {
 ///
 /// Returns [`Error::Document`] if the CSV writer fails.
 pub fn outcome_csv(record: &Record) -> Result<Vec<u8>, Error> {
-    let csv_error = |error: &dyn std::fmt::Display| Error::Document { file: FILE, reason: error.to_string() };
-    let header = b"contest,constituency,round,name,party,votes,percent,status,seats\n".to_vec();
-    let mut writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(header);
+    let mut writer = csv_writer();
+    writer
+        .write_record(["contest", "constituency", "round", "name", "party", "votes", "percent", "status", "seats"])
+        .map_err(render_error(FILE))?;
     for (contest, paper, rows) in rows_by_paper(record) {
         for Row { option, round, votes, method, base, status, seats, .. } in rows {
             let list_name = (contest.is_of_lists() && option.role == Role::Contender).then_some(&option.name);
@@ -69,10 +70,10 @@ pub fn outcome_csv(record: &Record) -> Result<Vec<u8>, Error> {
                 status,
                 &seats.map_or_default(|seats| seats.to_string()),
             ];
-            writer.write_record(cells.map(|cell| defuse(cell).into_owned())).map_err(|error| csv_error(&error))?;
+            writer.write_record(cells.map(|cell| defuse(cell).into_owned())).map_err(render_error(FILE))?;
         }
     }
-    writer.into_inner().map_err(|error| csv_error(&error))
+    writer.into_inner().map_err(render_error(FILE))
 }
 
 /// Returns the party of an option. In a runoff, it may be stated only on the ballot paper of the first round.

@@ -204,10 +204,7 @@ impl ToSign {
         if !text.contains(&sha256) {
             match with {
                 SignWith::Key(_) => text = format!("{} SHA-256 {sha256}\n\n{text}", self.file()),
-                SignWith::File(_) => {
-                    let reason = msg!("opinion-digest-missing", sha256);
-                    return Err(reject(reason));
-                }
+                SignWith::File(_) => return Err(reject(msg!("opinion-digest-missing", sha256))),
             }
         }
         let (member, signature) = self.signature(with, DISSENT, text.as_bytes(), opinion)?;
@@ -232,9 +229,9 @@ impl ToSign {
             SignWith::File(path) => (path, read_file(path)?.unwrap_or_default()),
         };
         let reject = |reason: Message| Error::Signature { path: path.to_owned(), reason };
-        let flaw_error = |flaw| reject(flaw_message(&flaw, namespace, signed_file));
-        let signature = sshsig::as_openssh_writes(&signature).map_err(flaw_error)?;
-        let key = sshsig::signer(&signature, namespace, message).map_err(flaw_error)?;
+        let signature_error = |flaw| reject(signature_error_message(&flaw, namespace, signed_file));
+        let signature = sshsig::as_openssh_writes(&signature).map_err(signature_error)?;
+        let key = sshsig::signer(&signature, namespace, message).map_err(signature_error)?;
         let member = self.member(&key).ok_or_else(|| reject(self.non_member_message(&key)))?;
         Ok((member, signature))
     }
@@ -429,15 +426,16 @@ fn validate_existing_signatures(
     signatures: &Signatures,
     is_replaced: impl Fn(&str) -> bool,
 ) -> Result<(), Error> {
-    let kept = signatures.files.iter().filter(|(name, _)| !is_replaced(name));
-    let mut wrong = kept.filter_map(|(name, standing)| match standing {
-        Standing::Wrong(wrong) => Some((name, wrong)),
-        _ => None,
-    });
-    let Some((name, wrong)) = wrong.next() else { return Ok(()) };
-    let (expected, found) = wrong.in_words(name);
-    let reason = msg!("signature-file-invalid", folder = FOLDER, name, expected, found);
-    Err(Error::NotToSign { path: out.to_owned(), reason })
+    for (name, standing) in &signatures.files {
+        if let Standing::Wrong(wrong) = standing
+            && !is_replaced(name)
+        {
+            let (expected, found) = wrong.in_words(name);
+            let reason = msg!("signature-file-invalid", folder = FOLDER, name, expected, found);
+            return Err(Error::NotToSign { path: out.to_owned(), reason });
+        }
+    }
+    Ok(())
 }
 
 /// Returns an error if writing `name` would overwrite a file signed by a non-member.
@@ -466,7 +464,7 @@ pub(crate) fn first_failure(verification: &Verification, out: &Path) -> Option<M
     Some(Message::in_each_language(|language| visible(message.get(language)).into_owned()))
 }
 
-fn flaw_message(flaw: &Flaw, namespace: &str, of: &Path) -> Message {
+fn signature_error_message(flaw: &Flaw, namespace: &str, of: &Path) -> Message {
     let of = of.display();
     match flaw {
         Flaw::Form(found) => msg!("not-a-signature", found),

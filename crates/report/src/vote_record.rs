@@ -219,7 +219,7 @@ impl VoteDocuments {
         let mut sources = vote.sources.to_vec();
         sources.sort();
         let inputs = digest::list_of(&sources);
-        let rows_set_aside = u64::try_from(vote.set_aside.len()).unwrap_or(u64::MAX);
+        let rows_set_aside = vote.set_aside.len() as u64;
         let record = VoteRecord {
             format: VOTE.format.to_owned(),
             program: vote.program.clone(),

@@ -2,10 +2,9 @@
 //!
 //! The rows add up to the record's counts, so members can check their own vote and anyone can check the totals.
 
-use csv::{Terminator, WriterBuilder};
-
 use saylau_parliament::votes::roll::{Body, BodyCount, Choice, Counted, CountedMember, Doubt};
 
+use crate::format::{csv_writer, render_error};
 use saylau_record::cell;
 use saylau_record::error::Error;
 
@@ -22,9 +21,8 @@ const UNKNOWN_VOTE: &str = "not-known";
 ///
 /// Returns [`Error::Document`] if the CSV writer fails.
 pub(crate) fn write(members: &[CountedMember]) -> Result<Vec<u8>, Error> {
-    let csv_error = |error: &dyn std::fmt::Display| Error::Document { file: "votes.csv", reason: error.to_string() };
-    let mut writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(Vec::new());
-    writer.write_record(HEADER).map_err(|error| csv_error(&error))?;
+    let mut writer = csv_writer();
+    writer.write_record(HEADER).map_err(render_error("votes.csv"))?;
     for CountedMember { body, member, counted, place } in members {
         let vote = match counted {
             Counted::Choice(choice) => choice.name(),
@@ -35,9 +33,9 @@ pub(crate) fn write(members: &[CountedMember]) -> Result<Vec<u8>, Error> {
         let line = place.as_ref().map_or_default(|place| place.line.to_string());
         let cells =
             [body.name().into(), cell::defuse(member.as_str()), vote.into(), cell::defuse(file), line.as_str().into()];
-        writer.write_record(cells.iter().map(|cell| cell.as_bytes())).map_err(|error| csv_error(&error))?;
+        writer.write_record(cells.iter().map(|cell| cell.as_bytes())).map_err(render_error("votes.csv"))?;
     }
-    writer.into_inner().map_err(|error| csv_error(&error))
+    writer.into_inner().map_err(render_error("votes.csv"))
 }
 
 /// Adds up the rows of `votes.csv` into one count per body, in file order.

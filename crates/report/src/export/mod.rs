@@ -153,11 +153,6 @@ impl Source<'_> {
         }
     }
 
-    /// Returns the human-readable status of the result.
-    fn status_label(&self) -> String {
-        self.join_translations(|words| status::label(self.record, &self.state, words))
-    }
-
     /// Returns the decimal places of the weights, if the ballots of `contest` are weighted.
     fn weight_decimals(&self, contest: &Id) -> Option<u8> {
         let counted = self.record.mappings.iter().filter(|mapping| !mapping.check);
@@ -174,7 +169,8 @@ impl Source<'_> {
             Some(self.join_translations(|words| words.say(key, &values)))
         });
         let annulments = self.words.iter().flat_map(|words| annulments::lines(self.record, words));
-        [self.status_label()].into_iter().chain(annulments).chain(weighted).collect::<Vec<_>>().join("\n")
+        let status = self.join_translations(|words| status::label(self.record, &self.state, words));
+        [status].into_iter().chain(annulments).chain(weighted).collect::<Vec<_>>().join("\n")
     }
 
     /// Joins the translations of a text, for fields that take a single string.

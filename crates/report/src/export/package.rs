@@ -7,6 +7,7 @@ use serde::Serialize;
 
 use crate::export::tables::{Column, Table};
 use crate::export::{EXPORT, PACKAGE, Source, format_digest, nist};
+use crate::format::{WordsExt, render_error};
 use saylau_i18n::{key, tr};
 use saylau_record::error::Error;
 
@@ -121,15 +122,14 @@ pub(super) fn write(source: &Source, tables: &[Table], report: Option<&[u8]>) ->
     }));
     let package = Package {
         name: Some(id).filter(|id| is_name(id)),
-        title: source.join_translations(|words| record.election.title.get(words.language()).to_owned()),
+        title: source.join_translations(|words| words.translate(&record.election.title)),
         description: source.notes(key!("export-weighted-tables")),
         format: EXPORT.format,
         status: source.status(),
         sources,
         resources,
     };
-    let mut bytes = serde_json::to_vec_pretty(&package)
-        .map_err(|error| Error::Document { file: PACKAGE, reason: error.to_string() })?;
+    let mut bytes = serde_json::to_vec_pretty(&package).map_err(render_error(PACKAGE))?;
     bytes.push(b'\n');
     Ok(bytes)
 }

@@ -1,7 +1,7 @@
 //! Tidy tables, with one observation per row and one variable per column. The columns are the same for every election,
 //! so that tables can be concatenated.
 
-use csv::{Terminator, Writer, WriterBuilder};
+use csv::Writer;
 
 use saylau_record::cell;
 use saylau_record::record::Record;
@@ -15,7 +15,9 @@ use saylau_tally::replacement::Figures;
 use saylau_tally::text::Id;
 
 use crate::export::Source;
+use crate::format::{csv_writer, render_error};
 use crate::outcome_csv;
+use crate::view::lookup;
 use saylau_record::canonical::put_number;
 use saylau_record::error::Error;
 
@@ -39,7 +41,6 @@ pub(super) struct Reference {
 }
 
 /// A column of a table.
-#[derive(Clone)]
 pub(super) struct Column {
     pub(super) name: &'static str,
     /// The message key of the title, if any.
@@ -115,7 +116,7 @@ fn annulled_table(record: &Record) -> Result<Table, Error> {
         Column::text("figure", "column-figure"),
         Column::number("number", "column-number"),
     ]);
-    let (mut table, election) = (TableWriter::new("annulled.csv", &columns)?, &record.election);
+    let (mut table, election) = (TableWriter::new("annulled.csv", columns)?, &record.election);
     for contest in &election.contests {
         for (annulment, position) in contest.annulments.iter().zip(1_u64..) {
             for AnnulledStation { station, region, constituency, figures, .. } in &annulment.stations {
@@ -142,9 +143,7 @@ fn annulled_table(record: &Record) -> Result<Table, Error> {
             }
         }
     }
-    let (key, bytes) =
-        (&["election", "contest", "constituency", "station", "annulment", "figure"], table.into_bytes()?);
-    Ok(Table { file: "annulled.csv", title: "section-annulled", columns, key, foreign_keys: &[], bytes })
+    table.finish("section-annulled", &["election", "contest", "constituency", "station", "annulment", "figure"], &[])
 }
 
 /// Returns the columns that identify a ballot paper.
@@ -160,10 +159,9 @@ fn parts_table(record: &Record) -> Result<Table, Error> {
         Column::text("figure", "column-figure"),
         Column::number("number", "column-number"),
     ]);
-    let (mut table, election) = (TableWriter::new("parts.csv", &columns)?, &record.election);
+    let (mut table, election) = (TableWriter::new("parts.csv", columns)?, &record.election);
     for PartRow { part, contest, constituency, count, .. } in &record.parts.figures {
-        let papers = election.contest(contest).into_iter().flat_map(|contest| &contest.constituencies);
-        let options = papers.filter(|paper| paper.id == *constituency).flat_map(|paper| &paper.options);
+        let options = lookup::paper(election, contest, constituency).into_iter().flat_map(|paper| &paper.options);
         let mut figures = vec![("stations".to_owned(), count.stations)];
         figures.extend(count.accounts.iter().map(|(account, figure)| (account.name().to_owned(), figure.sum)));
         figures.extend(options.map(|option| heading(&option.id)).zip(count.votes.iter().copied()));
@@ -178,8 +176,7 @@ fn parts_table(record: &Record) -> Result<Table, Error> {
             ])?;
         }
     }
-    let key = &["election", "contest", "constituency", "part", "figure"];
-    Ok(Table { file: "parts.csv", title: "parts-title", columns, key, foreign_keys: &[], bytes: table.into_bytes()? })
+    table.finish("parts-title", &["election", "contest", "constituency", "part", "figure"], &[])
 }
 
 /// Builds `deputies.csv`, with a row for each named deputy of a list.
@@ -190,7 +187,7 @@ fn deputies_table(record: &Record) -> Result<Table, Error> {
         Column::number("position", "seated-position"),
         Column::text("name", "seated-name"),
     ]);
-    let mut table = TableWriter::new("deputies.csv", &columns)?;
+    let mut table = TableWriter::new("deputies.csv", columns)?;
     for ListDeputies { contest, constituency, option, named, .. } in &record.deputies {
         let [election, contest, constituency, list] =
             [&record.election.id, contest, constituency, option].map(Id::as_str);
@@ -198,15 +195,14 @@ fn deputies_table(record: &Record) -> Result<Table, Error> {
             table.row([election, contest, constituency, list, &position.to_string(), name])?;
         }
     }
-    let (key, bytes) = (&["election", "contest", "constituency", "option", "position"], table.into_bytes()?);
-    Ok(Table { file: "deputies.csv", title: "seated-title", columns, key, foreign_keys: &[&OPTIONS], bytes })
+    table.finish("seated-title", &["election", "contest", "constituency", "option", "position"], &[&OPTIONS])
 }
 
 /// Builds `votes.csv`, with a row for each station and option.
 fn votes_table(source: &Source) -> Result<Table, Error> {
     let mut columns = station_columns();
     columns.extend([Column::text("option", "column-option"), Column::number("votes", "column-votes")]);
-    let mut table = TableWriter::new("votes.csv", &columns)?;
+    let mut table = TableWriter::new("votes.csv", columns)?;
     for (contest, station) in station_rows(source) {
         let options = contest.constituency(&station.constituency).map_or(&[][..], |found| &found.options);
         for (option, votes) in options.iter().zip(&station.count.votes) {
@@ -216,14 +212,7 @@ fn votes_table(source: &Source) -> Result<Table, Error> {
             table.end_row()?;
         }
     }
-    Ok(Table {
-        file: "votes.csv",
-        title: "section-votes",
-        columns,
-        key: &["election", "contest", "constituency", "station", "option"],
-        foreign_keys: &[&BALLOTS, &OPTIONS],
-        bytes: table.into_bytes()?,
-    })
+    table.finish("section-votes", &["election", "contest", "constituency", "station", "option"], &[&BALLOTS, &OPTIONS])
 }
 
 /// Builds `ballots.csv`, with a row for each station and a column for every account, whether or not the election
@@ -233,7 +222,7 @@ fn ballots_table(source: &Source) -> Result<Table, Error> {
     columns.push(Column::number("stations", "column-stations"));
     let line = |account: Account| Column::number(account.name(), &format!("account-{}", account.name())).optional();
     columns.extend(Account::ALL.map(line));
-    let mut table = TableWriter::new("ballots.csv", &columns)?;
+    let mut table = TableWriter::new("ballots.csv", columns)?;
     for (contest, station) in station_rows(source) {
         table.station_key(&source.record.election.id, contest, station)?;
         table.number(Some(station.count.stations))?;
@@ -242,8 +231,7 @@ fn ballots_table(source: &Source) -> Result<Table, Error> {
         }
         table.end_row()?;
     }
-    let (title, bytes) = ("section-ballots", table.into_bytes()?);
-    Ok(Table { file: "ballots.csv", title, columns, key: BALLOTS.key, foreign_keys: &[], bytes })
+    table.finish("section-ballots", BALLOTS.key, &[])
 }
 
 /// Builds `options.csv`, with the options of each ballot paper. Option identifiers are unique only within a ballot
@@ -253,24 +241,19 @@ fn options_table(source: &Source) -> Result<Table, Error> {
     let mut columns = ballot_paper_columns();
     columns.push(Column::text("option", "column-option"));
     columns.extend([bare("role", true), bare("kk", false), bare("ru", false), bare("en", false)]);
-    let mut table = TableWriter::new("options.csv", &columns)?;
+    let mut table = TableWriter::new("options.csv", columns)?;
     let election = &source.record.election;
     for contest in &election.contests {
         for constituency in &contest.constituencies {
             for option in &constituency.options {
-                for id in [&election.id, &contest.id, &constituency.id, &option.id] {
-                    table.text(id.as_str())?;
-                }
-                table.text(role_name(option.role))?;
-                for name in [&option.name.kk, &option.name.ru, &option.name.en] {
-                    table.text(name.as_deref().unwrap_or_default())?;
-                }
-                table.end_row()?;
+                let ids = [&election.id, &contest.id, &constituency.id, &option.id].map(Id::as_str);
+                let names =
+                    [&option.name.kk, &option.name.ru, &option.name.en].map(|name| name.as_deref().unwrap_or_default());
+                table.row(ids.into_iter().chain([role_name(option.role)]).chain(names))?;
             }
         }
     }
-    let (title, bytes) = ("column-option", table.into_bytes()?);
-    Ok(Table { file: "options.csv", title, columns, key: OPTIONS.key, foreign_keys: &[], bytes })
+    table.finish("column-option", OPTIONS.key, &[])
 }
 
 /// Returns the name of a role as it appears in the record.
@@ -295,19 +278,16 @@ fn station_rows<'a>(source: &'a Source) -> impl Iterator<Item = (&'a Contest, &'
 /// A CSV writer for one table.
 struct TableWriter {
     file: &'static str,
+    columns: Vec<Column>,
     writer: Writer<Vec<u8>>,
     digits: Vec<u8>,
 }
 
 impl TableWriter {
-    fn new(file: &'static str, columns: &[Column]) -> Result<Self, Error> {
-        let writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(Vec::new());
-        let mut table = Self { file, writer, digits: Vec::new() };
-        for column in columns {
-            table.cell(column.name.as_bytes())?;
-        }
-        table.end_row()?;
-        Ok(table)
+    fn new(file: &'static str, columns: Vec<Column>) -> Result<Self, Error> {
+        let mut writer = csv_writer();
+        writer.write_record(columns.iter().map(|column| column.name)).map_err(render_error(file))?;
+        Ok(Self { file, columns, writer, digits: Vec::new() })
     }
 
     fn station_key(&mut self, election: &Id, contest: &Contest, station: &StationCount) -> Result<(), Error> {
@@ -318,40 +298,36 @@ impl TableWriter {
         self.text(station.station.as_str())
     }
 
-    fn row<const N: usize>(&mut self, cells: [&str; N]) -> Result<(), Error> {
+    fn row<'c>(&mut self, cells: impl IntoIterator<Item = &'c str>) -> Result<(), Error> {
         cells.into_iter().try_for_each(|cell| self.text(cell))?;
         self.end_row()
     }
 
     /// Writes a text cell, escaped so that spreadsheets do not evaluate it as a formula.
     fn text(&mut self, text: &str) -> Result<(), Error> {
-        self.cell(cell::defuse(text).as_bytes())
+        self.writer.write_field(cell::defuse(text).as_bytes()).map_err(render_error(self.file))
     }
 
     fn number(&mut self, number: Option<u64>) -> Result<(), Error> {
-        let mut digits = std::mem::take(&mut self.digits);
-        digits.clear();
+        self.digits.clear();
         if let Some(number) = number {
-            put_number(number, &mut digits);
+            put_number(number, &mut self.digits);
         }
-        let written = self.cell(&digits);
-        self.digits = digits;
-        written
-    }
-
-    fn cell(&mut self, bytes: &[u8]) -> Result<(), Error> {
-        self.writer.write_field(bytes).map_err(|error| render_error(self.file, &error))
+        self.writer.write_field(&self.digits).map_err(render_error(self.file))
     }
 
     fn end_row(&mut self) -> Result<(), Error> {
-        self.writer.write_record(None::<&[u8]>).map_err(|error| render_error(self.file, &error))
+        self.writer.write_record(None::<&[u8]>).map_err(render_error(self.file))
     }
 
-    fn into_bytes(self) -> Result<Vec<u8>, Error> {
-        self.writer.into_inner().map_err(|error| render_error(self.file, &error))
+    /// Returns the table with the given title, primary key and foreign keys.
+    fn finish(
+        self,
+        title: &'static str,
+        key: &'static [&'static str],
+        foreign_keys: &'static [&'static Reference],
+    ) -> Result<Table, Error> {
+        let Self { file, columns, writer, .. } = self;
+        Ok(Table { file, title, columns, key, foreign_keys, bytes: writer.into_inner().map_err(render_error(file))? })
     }
-}
-
-fn render_error(file: &'static str, error: &dyn std::fmt::Display) -> Error {
-    Error::Document { file, reason: error.to_string() }
 }

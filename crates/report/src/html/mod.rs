@@ -22,6 +22,7 @@ use saylau_tally::text::{Id, Language, is_control};
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Contest, ContestKind};
 
+use crate::format::{WordsExt, render_error};
 use crate::view::annulments::AnnulledFigures;
 use crate::view::chamber::Chamber;
 use crate::view::closeness::{self, Certain, MarginView};
@@ -33,7 +34,6 @@ use crate::view::elected::Elected;
 use crate::view::facts::{self, Fact};
 use crate::view::headline::Headline;
 use crate::view::inputs::InputsView;
-use crate::view::law;
 use crate::view::lower_commissions::{self, AcceptedRow};
 use crate::view::near_misses::near_misses;
 use crate::view::near_threshold::Lens;
@@ -41,8 +41,8 @@ use crate::view::palette::Palette;
 use crate::view::parts::PartsTable;
 use crate::view::previous::PreviousView;
 use crate::view::status::{self, banner, reasons};
-use crate::view::{rounds, titles};
-use saylau_i18n::{Values, Words, key, numbers, tr};
+use crate::view::{law, lookup, rounds, titles};
+use saylau_i18n::{Words, key, numbers, tr};
 use saylau_record::digest;
 use saylau_record::error::Error;
 use saylau_record::record::Record;
@@ -205,20 +205,12 @@ impl Part<'_> {
 /// Renders the page of a record that the members in `signed` have signed. `counts` are the station rows of
 /// `results.csv`. The output is deterministic.
 pub(crate) fn render(record: &Record, counts: &[impl Borrow<ContestCount>], signed: &[Id]) -> Result<Vec<u8>, Error> {
-    render_with(record, stations(record, counts)?, signed)
+    render_report(record, stations(record, counts)?, signed, false)
 }
 
-/// Like [`render`], but takes stations that are already packed. Packing does not depend on the record's digests.
-pub(crate) fn render_with(record: &Record, stations: Stations, signed: &[Id]) -> Result<Vec<u8>, Error> {
-    render_report(record, stations, signed, false)
-}
-
-/// Renders a standalone page, omitting everything that needs the other files of the result.
-pub(crate) fn render_standalone(record: &Record, stations: Stations) -> Result<Vec<u8>, Error> {
-    render_report(record, stations, &[], true)
-}
-
-fn render_report(record: &Record, stations: Stations, signed: &[Id], alone: bool) -> Result<Vec<u8>, Error> {
+/// Like [`render`], but takes stations that are already packed. Packing does not depend on the record's digests. If
+/// `alone` is set, everything that needs the other files of the result is omitted.
+pub(crate) fn render_report(record: &Record, stations: Stations, signed: &[Id], alone: bool) -> Result<Vec<u8>, Error> {
     let sha256 = record.sha256()?;
     let (mut parts, mut shared) = (Vec::new(), (String::new(), String::new()));
     for language in Language::ALL {
@@ -288,7 +280,7 @@ fn render_page(
     );
     let parts = parts.into_iter().map(|part| escape_controls(&part)).collect();
     let page = Page { title: head.title, description: head.description, policy, styles, data, scripts, parts };
-    Ok(page.render().map_err(|error| render_error(&error))?.into_bytes())
+    Ok(page.render().map_err(render_error("report.html"))?.into_bytes())
 }
 
 /// Replaces control characters with their code points. Many sentences quote file names, which may contain anything,
@@ -353,7 +345,7 @@ fn render_part(
     let first = contests.first();
     let facts = lead.zip(first).map(|(lead, view)| facts::contest_facts(record, lead, view.turnout.clone(), words));
     let note = if alone { key!("stations-need-script") } else { key!("stations-without-script") };
-    let note = || words.say(note, &Values::default().number("stations", stations, words));
+    let note = || words.say_number(note, "stations", stations);
     let (title, inputs) = (titles::election(&record.election, words), InputsView::new(record, words));
     let margins = closeness::closest_margins(record, MAX_MARGINS, words);
     let mut nearest = near_misses(record, &margins, MAX_MARGINS, words);
@@ -367,7 +359,7 @@ fn render_part(
         title,
         date: rounds::format_dates(record, words),
         doubts: facts::caveat_counts(record, inputs.assumed.len(), words),
-        has_lead: record.election.contests.iter().filter(|contest| contest.first_round().is_none()).count() == 1,
+        has_lead: lookup::first_round_count(&record.election) == 1,
         places: if lead.is_some_and(|lead| lead.kind == ContestKind::Senate) {
             key!("section-regions")
         } else {
@@ -402,7 +394,7 @@ fn render_part(
         contests,
         words,
     };
-    part.render().map_err(|error| render_error(&error))
+    part.render().map_err(render_error("report.html"))
 }
 
 /// Returns the caption of the lead contest: the round and its date if there are two rounds, or the referendum question
@@ -410,8 +402,4 @@ fn render_part(
 fn caption(lead: &Contest, view: &ContestView, contests: usize, election: &str) -> Option<String> {
     let is_informative = contests > 1 || (contest::is_question(lead) && view.title != election);
     is_informative.then(|| view.day.as_ref().map_or_else(|| view.title.clone(), |day| format!("{}, {day}", view.title)))
-}
-
-fn render_error(error: &askama::Error) -> Error {
-    Error::Document { file: "report.html", reason: error.to_string() }
 }

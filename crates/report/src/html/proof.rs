@@ -5,11 +5,11 @@ use askama::Template;
 use saylau_tally::count::Account;
 use saylau_tally::text::Language;
 
+use crate::format::{WordsExt, render_error};
 use crate::html::{self, EmbeddedData};
 use crate::view::status::banner;
 use crate::view::{contest, titles};
-use saylau_i18n::{Values, Words};
-use saylau_i18n::{key, numbers, tr};
+use saylau_i18n::{Words, key, tr};
 use saylau_record::error::Error;
 use saylau_record::proof::{Proof, Subject};
 use saylau_record::record::Record;
@@ -54,14 +54,13 @@ fn render_part(proof: &Proof, record: &Record, language: Language) -> Result<Str
     let contest = record.election.contest(subject.contest());
     let constituency = contest.and_then(|contest| contest.constituency(subject.constituency()));
     let count = subject.count();
-    let whole = |number| numbers::whole(number, language);
     let accounts = Account::ALL.into_iter().filter_map(|account| Some((account, count.accounts.get(&account)?)));
     let accounts = accounts.map(|(account, figure)| {
-        let name = words.message(&format!("account-{}", account.name()));
+        let name = words.account(account);
         let sum = if figure.stations == count.stations {
-            whole(figure.sum)
+            words.whole(figure.sum)
         } else {
-            tr!(words, "proof-partly", sum = whole(figure.sum), stations = whole(figure.stations))
+            tr!(words, "proof-partly", sum = words.whole(figure.sum), stations = words.whole(figure.stations))
         };
         (name, sum)
     });
@@ -70,7 +69,7 @@ fn render_part(proof: &Proof, record: &Record, language: Language) -> Result<Str
     let part = Part {
         code: language.code(),
         title: &titles::election(&record.election, &words),
-        date: numbers::date(record.election.date, language),
+        date: words.date(record.election.date),
         heading: heading(subject, &words),
         places: contest
             .map(|contest| titles::place(&record.election, contest, subject.constituency(), &words))
@@ -80,12 +79,12 @@ fn render_part(proof: &Proof, record: &Record, language: Language) -> Result<Str
         banner: html::banner(record, &words),
         merged: (matches!(subject, Subject::Station { .. }) && count.stations > 1).then(|| tr!(words, "proof-merged")),
         accounts: accounts.collect(),
-        votes: votes.map(|(option, votes)| (option.name.get(language).to_owned(), whole(*votes))).collect(),
+        votes: votes.map(|(option, votes)| (option.name.get(language).to_owned(), words.whole(*votes))).collect(),
         root: &proof.root,
         record_sha256: &proof.record_sha256,
         words: &words,
     };
-    part.render().map_err(|error| Error::Document { file: "proof.html", reason: error.to_string() })
+    part.render().map_err(render_error("proof.html"))
 }
 
 /// Returns a heading that describes the subject of a proof.
@@ -94,11 +93,9 @@ pub(crate) fn heading(subject: &Subject, words: &Words) -> String {
         Subject::Station { stations, .. } => {
             let names = stations.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
             let key = if stations.len() == 1 { key!("proof-station") } else { key!("proof-stations") };
-            words.say(key, &Values::default().text("stations", names))
+            words.say_text(key, "stations", &names)
         }
-        Subject::Region { region: Some(region), .. } => {
-            tr!(words, "proof-region", region = region.to_string())
-        }
+        Subject::Region { region: Some(region), .. } => tr!(words, "proof-region", region = region.to_string()),
         Subject::Region { region: None, .. } => tr!(words, "proof-no-region"),
         Subject::Constituency { constituency, .. } => {
             tr!(words, "proof-constituency", constituency = constituency.to_string())

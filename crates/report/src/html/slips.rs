@@ -7,13 +7,14 @@ use saylau_record::error::Error;
 use saylau_record::record::Record;
 use saylau_tally::text::Language;
 
+use crate::format::render_error;
 use crate::terminal::audit::{AuditFormatter, station_label};
-use saylau_i18n::Phrases;
+use saylau_i18n::Words;
 
 #[derive(Template)]
 #[template(path = "slips.html")]
 struct Slips<'a> {
-    phrases: &'a Phrases,
+    words: &'a Words,
     code: &'static str,
     rows: Vec<Slip>,
 }
@@ -48,7 +49,7 @@ pub fn audit_slips(record: &Record, audit: &Audit, language: Language) -> Result
         together: formatter.merged_note(row),
         lines: formatter.lines(&row.contest, &row.constituency),
     };
-    let page = Slips { phrases: &formatter.phrases, code: language.code(), rows: open.map(slip).collect() };
-    let page = page.render().map_err(|error| Error::Document { file: "slips.html", reason: error.to_string() })?;
+    let page = Slips { words: &formatter.words, code: language.code(), rows: open.map(slip).collect() };
+    let page = page.render().map_err(render_error("slips.html"))?;
     Ok(page.into_bytes())
 }

@@ -18,12 +18,13 @@ use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language, Text};
 
 use super::packed::{self, Predictor};
+use crate::format::render_error;
 use crate::view::abstentions::Abstentions;
 use crate::view::commission_decisions::OmittedStations;
 use crate::view::near_threshold::NearThreshold;
 use crate::view::regions::base_is_all_ballots;
 use crate::view::titles::{self, in_all_languages};
-use crate::view::{rounds, standing};
+use crate::view::{lookup, rounds, standing};
 use saylau_i18n::{Values, Words, key};
 use saylau_record::error::Error;
 use saylau_record::record::Record;
@@ -134,7 +135,7 @@ pub(crate) fn stations(record: &Record, counts: &[impl Borrow<ContestCount>]) ->
         let count = counts.iter().map(Borrow::borrow).find(|count| count.contest == contest.id).unwrap_or(&empty);
         contests.push(pack_contest(record, contest, &result.determinations, count, &numbers, &mut bytes));
     }
-    let number = contests.iter().map(|contest| contest.stations).max().and_then(|most| u64::try_from(most).ok());
+    let number = contests.iter().map(|contest| contest.stations).max().unwrap_or(0) as u64;
     let names = Names {
         words: Language::ALL
             .into_iter()
@@ -143,15 +144,10 @@ pub(crate) fn stations(record: &Record, counts: &[impl Borrow<ContestCount>]) ->
         regions: regions.into_iter().map(|(id, name)| (id.to_string(), name)).collect(),
         contests,
     };
-    let serialize_error = |error: serde_json::Error| Error::Document { file: "report.html", reason: error.to_string() };
     // `miniz_oxide` has no CPU-specific code paths, so the output is the same on every machine.
     bytes = miniz_oxide::deflate::compress_to_vec(&bytes, 8);
     let figures = base64::encode(&bytes).into();
-    Ok(Stations {
-        names: serde_json::to_string(&names).map_err(serialize_error)?,
-        figures,
-        number: number.unwrap_or(0),
-    })
+    Ok(Stations { names: serde_json::to_string(&names).map_err(render_error("report.html"))?, figures, number })
 }
 
 /// Returns the election's regions in order, followed by any that only stations refer to.
@@ -290,7 +286,7 @@ fn featured_option(
 ) -> Option<(usize, Option<u64>)> {
     let [determination] = determinations else { return None };
     let constituency = contest.constituency(&determination.constituency)?;
-    let place = |id: &Id| constituency.options.iter().position(|option| option.id == *id);
+    let place = |id| lookup::option_index(constituency, id);
     if let Some(near) = NearThreshold::find(determination) {
         return Some((place(&near.option)?, near.percent()));
     }

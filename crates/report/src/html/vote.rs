@@ -10,15 +10,14 @@ use saylau_tally::finding::Severity;
 use saylau_tally::outcome::Step;
 use saylau_tally::text::Language;
 
+use crate::format::{WordsExt, render_error};
 use crate::html::{EmbeddedData, pieces};
 use crate::verify::Verifiable as _;
 use crate::view::inputs::InputsView;
-use crate::view::status;
 use crate::view::steps::Sentence;
 use crate::vote_record::VoteRecord;
-use saylau_i18n::Words;
 use saylau_i18n::wording::{self, sentence};
-use saylau_i18n::{key, numbers, tr};
+use saylau_i18n::{Words, key, tr};
 use saylau_parliament::answers::chambers::{minutes, moment, outcome};
 use saylau_record::error::Error;
 
@@ -70,16 +69,16 @@ struct BodyRow {
 
 impl BodyRow {
     fn new(count: &BodyCount, words: &Words) -> Self {
-        let whole = |number: u64| numbers::whole(number, words.language());
-        let known = |number: Option<u64>| number.map_or_else(|| tr!(words, "word-not-stated"), whole);
+        let known =
+            |number: Option<u64>| number.map_or_else(|| tr!(words, "word-not-stated"), |number| words.whole(number));
         Self {
             name: words.message(&format!("word-{}", count.body)),
-            total: whole(count.total),
+            total: words.whole(count.total),
             present: known(count.present),
-            votes_for: whole(count.votes_for),
+            votes_for: words.whole(count.votes_for),
             against: known(count.against),
             abstained: known(count.abstained),
-            not_known: whole(unknown_votes(count)),
+            not_known: words.whole(unknown_votes(count)),
         }
     }
 }
@@ -131,16 +130,16 @@ fn render_part(record: &VoteRecord, language: Language, record_sha256: &str) -> 
         made: tr!(words, "verify-made", program = record.program),
         words,
     };
-    part.render().map_err(|error| super::render_error(&error))
+    part.render().map_err(render_error("report.html"))
 }
 
 /// Returns the title of the vote, or the kind of motion if it has none.
 fn title(record: &VoteRecord, words: &Words) -> String {
-    let title = record.title.as_ref().map(|title| title.get(words.language()).to_owned());
-    title.unwrap_or_else(|| {
-        // Motion names are in lower case, for use inside sentences.
-        wording::capitalize(&motion_name(record, words))
-    })
+    // Motion names are in lower case, for use inside sentences.
+    record
+        .title
+        .as_ref()
+        .map_or_else(|| wording::capitalize(&motion_name(record, words)), |title| words.translate(title))
 }
 
 fn motion_name(record: &VoteRecord, words: &Words) -> String {
@@ -158,8 +157,7 @@ fn law_sentences(record: &VoteRecord, words: &Words) -> Vec<String> {
 
 /// Returns the banner for a vote that is decided under a wording that was not in force.
 fn other_wording_banner(record: &VoteRecord, words: &Words) -> Option<String> {
-    let edition = record.other_edition()?;
-    Some(status::other_edition_label(edition, words))
+    Some(tr!(words, "state-other-edition", name = record.other_edition()?))
 }
 
 /// Returns the text printed on every sheet of a provisional or hypothetical result.

@@ -13,7 +13,7 @@ use saylau_record::error::Error;
 use saylau_record::record::Record;
 use saylau_tally::correction::Corrected;
 use saylau_tally::count::{Account, ContestCount, Count, Figure, StationCount};
-use saylau_tally::election::{Constituency, Election};
+use saylau_tally::election::Election;
 use saylau_tally::text::{Id, Language};
 
 use crate::comparison::LoadedResult;
@@ -77,7 +77,7 @@ impl Observation {
         let LoadedResult { record, sha256, counts, .. } = LoadedResult::load(result)?;
         let rows = matching::rows(&record.election, &counts, &record.secrecy.merged, key);
         let stations = Stations::from_rows(rows.iter().filter(|row| against.is_none_or(|id| id == row.contest)));
-        let mut observation = Self { rows_set_aside, ..Self::new(record.clone(), sha256) };
+        let mut observation = Self::new(record.clone(), sha256, rows_set_aside);
         let mut as_observed = counts.clone();
         let (observed, mut merged) = (without_assumed_invalid(observed, findings), BTreeMap::<_, Vec<_>>::new());
         for theirs in matching::rows(election, &observed, &[], key) {
@@ -128,7 +128,7 @@ impl Observation {
             && self.rows_set_aside == 0
     }
 
-    fn new(record: Record, record_sha256: String) -> Self {
+    fn new(record: Record, record_sha256: String, rows_set_aside: usize) -> Self {
         Self {
             equal: true,
             record_sha256,
@@ -144,7 +144,7 @@ impl Observation {
             merged_stations: Vec::new(),
             unknown_names: BTreeSet::new(),
             unknown_accounts: BTreeSet::new(),
-            rows_set_aside: 0,
+            rows_set_aside,
             record,
         }
     }
@@ -177,7 +177,7 @@ impl Observation {
                 }
                 self.record_figure(ours, Corrected::Option(ours.paper.options[index].id.clone()), result, observed);
             } else if observed > 0 {
-                self.unknown_names.insert(option_name(theirs.paper, line));
+                self.unknown_names.insert(theirs.paper.options[line].name.get(Language::English).to_owned());
                 is_complete = false;
             }
         }
@@ -222,10 +222,6 @@ impl Observation {
             self.differences.push(Difference { contest, constituency, station, figure, result, observed });
         }
     }
-}
-
-fn option_name(paper: &Constituency, line: usize) -> String {
-    paper.options[line].name.get(Language::English).to_owned()
 }
 
 /// Returns the counts without the invalid-ballot figures that were only assumed to be zero.

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use crate::view::lookup;
 use saylau_record::record::Record;
 use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::Election;
@@ -59,15 +60,9 @@ fn decide(record: &Record, election: &Election, sums: &[ContestSums]) -> Option<
 fn diff_outcomes(record: &Record, results: Vec<ContestResult>) -> Vec<ChangedOutcome> {
     let mut changed = Vec::new();
     for ContestResult { contest, determinations, .. } in results {
-        let recorded = record
-            .results
-            .iter()
-            .filter(|recorded| recorded.contest == contest)
-            .flat_map(|recorded| &recorded.determinations);
         for recomputed in determinations {
-            let recorded = recorded.clone().find(|recorded| recorded.constituency == recomputed.constituency);
-            if let Some(recorded) =
-                recorded.filter(|recorded| normalize(&recorded.outcome) != normalize(&recomputed.outcome))
+            if let Some(recorded) = lookup::determination(&record.results, &contest, &recomputed.constituency)
+                && normalize(&recorded.outcome) != normalize(&recomputed.outcome)
             {
                 let (contest, result) = (contest.clone(), recorded.outcome.clone());
                 changed.push(ChangedOutcome {

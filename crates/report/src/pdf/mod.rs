@@ -9,6 +9,7 @@ use std::path::Path;
 
 use saylau_tally::text::Language;
 
+use crate::format::render_error;
 use crate::protocol::Protocol;
 use saylau_record::error::Error;
 
@@ -29,8 +30,7 @@ const TEMPLATE: &str = include_str!("../../templates/protocol.typ");
 /// typesetting fails.
 pub fn protocol_pdf(out: &Path, language: Language) -> Result<Vec<u8>, Error> {
     let (record, protocol) = Protocol::from_folder(out, language)?;
-    let texts =
-        serde_json::to_value(&protocol).map_err(|error| Error::Document { file: FILE, reason: error.to_string() })?;
+    let texts = serde_json::to_value(&protocol).map_err(render_error(FILE))?;
     let ident = format!("{} {}", protocol.record_sha256, language.code());
     let sheet = Sheet {
         file: FILE,

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use saylau_i18n::wording::capitalize;
-use saylau_i18n::{Values, Words, key, tr};
+use saylau_i18n::{Words, key, tr};
 use saylau_record::record::{FindingCount, Record};
 use saylau_tally::finding::{Acceptance, Finding};
 use saylau_tally::text::Id;
@@ -11,11 +11,12 @@ use saylau_tally::text::Id;
 use super::blocks::{Block, Column, Section, prepend_heading};
 use super::reading::strip_advice;
 use crate::findings_csv;
+use crate::format::WordsExt;
 use crate::view::annulments::AnnulledFigures;
 use crate::view::corrections::{CorrectionRow, CorrectionsView};
 use crate::view::lower_commissions::{self, AcceptedRow};
 use crate::view::replacement::ProtocolView;
-use crate::view::{inputs, titles};
+use crate::view::{inputs, lookup, titles};
 
 pub(super) fn sections(record: &Record, words: &Words) -> Vec<Section> {
     let corrections = CorrectionsView::new(record, words).into_iter().flat_map(|view| {
@@ -47,8 +48,7 @@ fn action_line(author: &str, date: &str, reason: &str, words: &Words) -> Block {
 
 /// Returns `place`, or an empty string if the election has only one outcome.
 fn place_if_ambiguous(record: &Record, place: &str) -> String {
-    let is_single = record.results.iter().flat_map(|result| &result.determinations).nth(1).is_none();
-    if is_single { String::new() } else { place.to_owned() }
+    if lookup::has_several_outcomes(record) { place.to_owned() } else { String::new() }
 }
 
 /// Returns the author's name, prefixed with the lower commission if there is one.
@@ -171,18 +171,17 @@ fn acceptance_sections(record: &Record, words: &Words) -> Vec<Section> {
 /// Returns the contest, station and message of each finding that an acceptance covers.
 fn covered_findings(record: &Record, acceptance: &Acceptance, words: &Words) -> Vec<[String; 3]> {
     let election = &record.election;
-    let row = |contest: Option<&Id>, station: Option<&Id>, message_text: String| {
+    let row = |contest: Option<&Id>, station: Option<&Id>, message: String| {
         let contest = contest.and_then(|id| election.contest(id)).filter(|_| election.contests.len() > 1);
         let contest = contest.map(|contest| titles::contest(election, contest, words));
-        [contest.unwrap_or_default(), station.map_or_default(Id::to_string), message_text]
+        [contest.unwrap_or_default(), station.map_or_default(Id::to_string), message]
     };
-    let heading = words.heading(&format!("finding-{}", acceptance.code));
+    let heading = words.finding_heading(&acceptance.code);
     let finding_row = |finding: &Finding| {
-        let message_text = strip_advice(&findings_csv::message(finding, Some(election), words));
-        row(finding.contest.as_ref(), finding.station.as_ref(), format!("{heading}. {message_text}"))
+        let message = strip_advice(&findings_csv::message(finding, Some(election), words));
+        row(finding.contest.as_ref(), finding.station.as_ref(), format!("{heading}. {message}"))
     };
-    let listed = record.findings.listed.iter().map(|listed| &listed.finding);
-    let rows: Vec<_> = listed.filter(|finding| acceptance.covers(finding)).map(finding_row).collect();
+    let rows: Vec<_> = lookup::findings(record).filter(|finding| acceptance.covers(finding)).map(finding_row).collect();
     if rows.is_empty() { vec![row(acceptance.contest.as_ref(), acceptance.station.as_ref(), heading)] } else { rows }
 }
 
@@ -194,8 +193,12 @@ fn unlisted_totals(record: &Record, words: &Words) -> Vec<Block> {
     }
     let has_more = |count: &&FindingCount| count.accepted > listed.get(count.code.as_str()).copied().unwrap_or(0);
     let total_line = |count: &FindingCount| {
-        let values = Values::default().text("finding", words.heading(&format!("finding-{}", count.code)));
-        Block::text(words.say(key!("protocol-accepted-in-all"), &values.number("accepted", count.accepted, words)))
+        Block::text(tr!(
+            words,
+            "protocol-accepted-in-all",
+            finding = words.finding_heading(&count.code),
+            accepted = count.accepted
+        ))
     };
     record.findings.counts.iter().filter(has_more).map(total_line).collect()
 }

@@ -1,7 +1,7 @@
 //! The annexes that follow the signatures: figures by constituency and region, the arithmetic, and how the files were
 //! read.
 
-use saylau_i18n::{Words, key, numbers, tr};
+use saylau_i18n::{Words, key, tr};
 use saylau_record::record::Record;
 use saylau_sources::natural::natural;
 use saylau_tally::count::Count;
@@ -12,6 +12,7 @@ use saylau_tally::text::Id;
 use super::blocks::{Block, Column, Section, prepend_heading};
 use super::contest::{ContestPart, Race};
 use super::reading;
+use crate::format::WordsExt;
 use crate::view::contest::{ConstituencyView, ballot_order, format_share, region_name, threshold};
 use crate::view::parts::PartsTable;
 use crate::view::regions::{base, base_is_all_ballots, pooled_note};
@@ -67,7 +68,7 @@ impl Annexes {
         if sections.is_empty() {
             return;
         }
-        let title = format!("{}. {subject}", tr!(words, "protocol-annex", number = self.list.len() as u64 + 1));
+        let title = format!("{}. {subject}", tr!(words, "protocol-annex", number = self.list.len() + 1));
         self.list.push(Block::note(&title));
         self.sections.extend(prepend_heading([Block::title(title)], sections));
     }
@@ -81,8 +82,7 @@ fn summary_sections(table: &PartsTable) -> Vec<Section> {
             .iter()
             .enumerate()
             .map(|(at, name)| [name].into_iter().chain(parts.iter().map(|part| &part[at])).cloned().collect());
-        let columns = [Column::Text].into_iter().chain(parts.iter().map(|_| Column::Number)).collect();
-        Section::new([Block::Table { columns, head: lines.next().unwrap_or_default(), rows: lines.collect() }])
+        Section::new([Block::numbers(lines.next().unwrap_or_default(), lines.collect())])
     };
     prepend_heading(
         table.place.iter().map(Block::heading),
@@ -100,11 +100,8 @@ fn region_sections(part: &ContestPart, race: &Race) -> Vec<Section> {
     let table = |chunk: &[(&Id, &Count)]| {
         let names = chunk.iter().map(|(id, _)| region_name(&record.election, id, words));
         let counts: Vec<&Count> = chunk.iter().map(|(_, count)| *count).collect();
-        Section::new([Block::Table {
-            columns: [Column::Text].into_iter().chain(chunk.iter().map(|_| Column::Number)).collect(),
-            head: [tr!(words, "column-region")].into_iter().chain(names).collect(),
-            rows: region_rows(part, race, &counts),
-        }])
+        let head = [tr!(words, "column-region")].into_iter().chain(names).collect();
+        Section::new([Block::numbers(head, region_rows(part, race, &counts))])
     };
     let pooled = pooled_note(record, &contest.id, &race.paper.id, words).filter(|_| !counts.is_empty());
     counts.chunks(REGIONS_PER_TABLE).map(table).chain(pooled.map(|note| Section::new([Block::note(note)]))).collect()
@@ -121,7 +118,7 @@ fn region_rows(part: &ContestPart, race: &Race, counts: &[&Count]) -> Vec<Vec<St
                 rows.insert(next, [name].into_iter().chain(counts.iter().map(|_| "–".to_owned())).collect());
                 next
             });
-            rows[at][column] = numbers::whole(number, language);
+            rows[at][column] = part.words.whole(number);
             next = at + 1;
         }
     }
@@ -131,7 +128,7 @@ fn region_rows(part: &ContestPart, race: &Race, counts: &[&Count]) -> Vec<Vec<St
                 (count.votes[index], base(count, base_is_all_ballots(race.determination)).unwrap_or(0));
             format!(
                 "{} ({})",
-                numbers::whole(votes, language),
+                part.words.whole(votes),
                 format_share(votes, whole, threshold(race.determination), part.words)
             )
         };

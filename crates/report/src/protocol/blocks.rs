@@ -3,7 +3,8 @@
 
 use serde::Serialize;
 
-use saylau_i18n::{Words, number_words, numbers};
+use crate::format::WordsExt;
+use saylau_i18n::{Words, number_words};
 use saylau_tally::text::visible;
 
 /// The maximum number of lines that are kept on one sheet. Keeping longer sections together would leave most of a sheet
@@ -109,6 +110,12 @@ impl Block {
         Self::Note { text: sanitize(text) }
     }
 
+    /// Builds a table that has a column of labels followed by columns of numbers.
+    pub(super) fn numbers(head: Vec<String>, rows: Vec<Vec<String>>) -> Self {
+        let columns = [Column::Text].into_iter().chain(head.iter().skip(1).map(|_| Column::Number)).collect();
+        Self::Table { columns, head, rows }
+    }
+
     /// Builds a table from column styles and header message keys, which may be empty. Omits empty columns, and returns
     /// `None` if all are empty.
     pub(super) fn table<const N: usize>(
@@ -133,7 +140,7 @@ impl Block {
 
 /// Returns a number in digits and in words.
 pub(super) fn spell_number(number: u64, words: &Words) -> (String, String) {
-    (numbers::whole(number, words.language()), number_words::in_words(number, words.language()))
+    (words.whole(number), number_words::in_words(number, words.language()))
 }
 
 /// Makes control characters visible. Reasons and file names may contain anything, including bidirectional overrides.

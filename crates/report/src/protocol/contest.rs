@@ -1,7 +1,7 @@
 //! A contest in the protocol: its votes in digits and in words, and the outcome in each constituency.
 
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Words, citation, key, numbers, tr};
+use saylau_i18n::{Words, key, tr};
 use saylau_record::places;
 use saylau_record::record::Record;
 use saylau_tally::count::Count;
@@ -11,6 +11,7 @@ use saylau_tally::outcome::{Determination, Step};
 
 use super::blocks::{Block, Column, Section, prepend_heading, spell_number};
 use super::reading::strip_advice;
+use crate::format::WordsExt;
 use crate::view::accounts;
 use crate::view::contest::{ConstituencyView, ContestView, ballot_order, format_share};
 use crate::view::list_results::ListResults;
@@ -170,7 +171,7 @@ impl<'r> ContestPart<'r> {
             |first: &'static str| race.determination.steps.iter().filter(move |step| step.key.starts_with(first));
         let row = |step: &Step| {
             let compared = step.comparison?;
-            let [yes, all] = [compared.part, compared.whole].map(|number| numbers::whole(number, words.language()));
+            let [yes, all] = [compared.part, compared.whole].map(|number| words.whole(number));
             let result = words.message(if compared.met { key!("column-majority") } else { key!("column-no-majority") });
             let share = format_share(compared.part, compared.whole, step.comparison, words);
             Some([wording::values(step, &names, words).take("region"), all, yes, share, result])
@@ -182,8 +183,7 @@ impl<'r> ContestPart<'r> {
             (Column::Number, key!("column-share")),
             (Column::Label, key!("column-result")),
         ];
-        let format_step =
-            |step| format!("{} [{}]", wording::step(step, &names, words), citation::format(&step.citation, words));
+        let format_step = |step| words.cite(&wording::step(step, &names, words), &step.citation);
         let mut blocks = vec![Block::heading(tr!(words, "protocol-majority-of-regions"))];
         blocks.extend(Block::table(columns, steps("region-").filter_map(row), words));
         blocks.extend(steps("regions-").map(format_step).map(Block::text));
@@ -196,9 +196,8 @@ fn rounds_table(table: &Table, words: &Words) -> Block {
     let rows = table.rows.iter();
     let rows =
         rows.map(|row| [&row.name].into_iter().chain(row.cells.iter().map(|cell| &cell.votes)).cloned().collect());
-    Block::Table {
-        columns: [Column::Text].into_iter().chain(table.head.iter().map(|_| Column::Number)).collect(),
-        head: [tr!(words, "column-option")].into_iter().chain(table.head.iter().cloned()).collect(),
-        rows: rows.collect(),
-    }
+    Block::numbers(
+        [tr!(words, "column-option")].into_iter().chain(table.head.iter().cloned()).collect(),
+        rows.collect(),
+    )
 }

@@ -1,12 +1,13 @@
 //! The introduction of a contest: the office or question, the place and the date.
 
-use saylau_i18n::{Values, key, tr};
+use saylau_i18n::{key, tr};
 use saylau_tally::election::ContestKind;
 use saylau_tally::law::Edition;
 use saylau_tally::text::Id;
 
 use super::blocks::Block;
 use super::contest::ContestPart;
+use crate::format::WordsExt;
 use crate::view::contest::is_question;
 use crate::view::titles;
 
@@ -73,7 +74,7 @@ impl ContestPart<'_> {
                 } else {
                     key!("protocol-constituencies")
                 };
-                Some(words.say(key, &Values::default().number("constituencies", many.len() as u64, words)))
+                Some(words.say_number(key, "constituencies", many.len() as u64))
             }
         }
     }

@@ -10,6 +10,7 @@ use saylau_tally::text::Language;
 use super::Protocol;
 use super::blocks::{Block, Column, Section};
 use crate::documents::Documents;
+use crate::format::render_error;
 use crate::signing::first_failure;
 use crate::verify::verify;
 use crate::verify_vote::is_vote;
@@ -93,5 +94,5 @@ impl Documents {
 
 pub(super) fn render_html(protocol: &Protocol) -> Result<Vec<u8>, Error> {
     let page = ProtocolPage { protocol }.render();
-    page.map(String::into_bytes).map_err(|error| Error::Document { file: "protocol.html", reason: error.to_string() })
+    page.map(String::into_bytes).map_err(render_error("protocol.html"))
 }

@@ -3,6 +3,7 @@
 use saylau_tally::commission::{Commission, Member, Role};
 
 use super::blocks::{Block, Column};
+use crate::format::WordsExt;
 use crate::terminal::signatures::role_name;
 use saylau_i18n::{Values, Words, key, tr};
 use saylau_record::signatures::{Signatures, Standing};
@@ -22,8 +23,7 @@ pub(super) fn blocks(commission: Option<&Commission>, signatures: &Signatures, w
     ];
     let mut notes = Vec::new();
     if let Some(commission) = commission {
-        let all = Values::default().number("members", commission.members.len() as u64, words);
-        notes.push(words.say(key!("protocol-must-sign"), &all.number("must", commission.must_sign, words)));
+        notes.push(tr!(words, "protocol-must-sign", members = commission.members.len(), must = commission.must_sign));
         if !signed.is_empty() {
             let key = if signatures.suffices() {
                 key!("protocol-digital-sufficient")
@@ -50,7 +50,7 @@ fn signature_table(commission: Option<&Commission>, signed: &[&Member], words: &
     columns.extend((!signed.is_empty()).then_some((Column::Label, key!("protocol-digital"))));
     let named = |member: &Member| {
         let digital = if signed.contains(&member) { tr!(words, "protocol-digital-yes") } else { String::new() };
-        let cells = [member.name.get(words.language()).to_owned(), role_name(member, words), String::new(), digital];
+        let cells = [words.translate(&member.name), role_name(member, words), String::new(), digital];
         cells[..columns.len()].to_vec()
     };
     let unnamed = |role: Role| vec![String::new(), words.message(&format!("role-{}", role.name())), String::new()];

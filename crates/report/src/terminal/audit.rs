@@ -1,22 +1,21 @@
 //! Renders an audit as text for a terminal.
 
-use std::fmt::Write as _;
-
 use saylau_record::audit::assess::{Because, Conclusion};
 use saylau_record::audit::frame::{Frame, Row};
 use saylau_record::audit::plan::{MOST_DRAWS, Plan, dearest};
 use saylau_record::audit::record::{Audit, Difference, FILE};
 use saylau_record::record::Record;
-use saylau_tally::comparisons::Change;
 use saylau_tally::count::{Account, Overflow};
 use saylau_tally::election::Contest;
 use saylau_tally::law::Assertion;
 use saylau_tally::share::Ratio;
 use saylau_tally::text::{Id, Language, visible};
 
-use saylau_i18n::{Phrases, Words, key};
+use saylau_i18n::{Values, Words, key, numbers, tr};
 
-use crate::view::titles;
+use crate::format::WordsExt;
+use crate::view::closeness::describe_change;
+use crate::view::{lookup, titles};
 
 /// The maximum number of stations listed in the terminal. The counting sheet lists all of them.
 const MAX_LISTED_STATIONS: usize = 20;
@@ -50,64 +49,54 @@ pub fn render_audit(record: &Record, audit: &Audit, language: Language) -> Strin
 
 /// Formats an audit in one language.
 pub(crate) struct AuditFormatter<'a> {
-    pub(crate) phrases: Phrases,
-    language: Language,
+    pub(crate) words: Words,
     record: &'a Record,
     frame: &'a Frame,
 }
 
 impl<'a> AuditFormatter<'a> {
     pub(crate) fn new(record: &'a Record, frame: &'a Frame, language: Language) -> Self {
-        Self { phrases: Phrases::of(language), language, record, frame }
+        Self { words: Words::of(language), record, frame }
     }
 
     /// Returns the title of a contest.
     pub(crate) fn contest(&self, id: &Id) -> String {
         let election = &self.record.election;
-        visible(
-            &election
-                .contest(id)
-                .map_or_default(|contest| titles::contest(election, contest, &Words::of(self.language))),
-        )
-        .into_owned()
+        let title = election.contest(id).map_or_default(|contest| titles::contest(election, contest, &self.words));
+        visible(&title).into_owned()
     }
 
     /// Returns the labels of the figures counted for a row: the ballot options, then the invalid ballots.
     pub(crate) fn lines(&self, contest: &Id, constituency: &Id) -> Vec<String> {
-        let constituency = self.record.election.contest(contest).and_then(|contest| contest.constituency(constituency));
-        let options = constituency.map_or(&[][..], |constituency| &constituency.options);
-        let names = options.iter().map(|option| visible(option.name.get(self.language)).into_owned());
-        names.chain([self.phrases.account(Account::Invalid)]).collect()
+        let options =
+            lookup::paper(&self.record.election, contest, constituency).into_iter().flat_map(|paper| &paper.options);
+        let names = options.map(|option| visible(&self.words.translate(&option.name)).into_owned());
+        names.chain([self.words.account(Account::Invalid)]).collect()
     }
 
     /// Renders the expected workload and the reason for it.
     fn render_plan(&self, plan: &Plan, limit: Ratio) -> Result<String, Overflow> {
-        let number = |number| self.phrases.number(number);
-        let mut text = self.heading(limit);
-        let mut line = |line: String| {
-            let _ = writeln!(text, "{line}");
+        let words = &self.words;
+        let workload = match plan.draws {
+            None => tr!(words, "audit-plan-too-many", draws = MOST_DRAWS),
+            Some(draws) => {
+                // `tr!` cannot name variables that contain a hyphen.
+                let values = Values::default()
+                    .number("draws", draws, words)
+                    .number("stations", plan.stations, words)
+                    .number("all-stations", plan.all_stations, words)
+                    .number("ballots", plan.ballots, words)
+                    .number("all-ballots", plan.all_ballots, words);
+                words.say(key!("audit-plan"), &values)
+            }
         };
-        line(match plan.draws {
-            None => self.phrases.say(key!("audit-plan-too-many"), &[("draws", &number(MOST_DRAWS))]),
-            Some(draws) => self.phrases.say(
-                key!("audit-plan"),
-                &[
-                    ("draws", &number(draws)),
-                    ("stations", &number(plan.stations)),
-                    ("all-stations", &number(plan.all_stations)),
-                    ("ballots", &number(plan.ballots)),
-                    ("all-ballots", &number(plan.all_ballots)),
-                ],
-            ),
-        });
-        if plan.is_dear() {
-            line(self.phrases.message(key!("audit-dear")));
-        }
+        let mut lines = vec![self.heading(limit), workload];
+        lines.extend(plan.is_dear().then(|| tr!(words, "audit-dear")));
         if let Some(assertion) = dearest(self.frame)? {
-            line(self.phrases.say(key!("audit-dearest"), &[("change", &self.describe_change(assertion))]));
+            lines.push(tr!(words, "audit-dearest", change = self.describe_change(assertion)));
         }
-        line(self.phrases.say(key!("audit-bound"), &[("line", &self.phrases.account(self.frame.bound))]));
-        Ok(text)
+        lines.push(tr!(words, "audit-bound", line = words.account(self.frame.bound)));
+        Ok(lines.join("\n") + "\n")
     }
 
     /// Renders the stations to retrieve, in order.
@@ -115,66 +104,47 @@ impl<'a> AuditFormatter<'a> {
         let stations: Vec<&[usize]> = stations.iter().map(|place| &self.frame.stations[*place].rows[..]).collect();
         let first = |rows: &&[usize]| station_label(&self.frame.rows[rows[0]]);
         let mut names: Vec<String> = stations.iter().take(MAX_LISTED_STATIONS).map(first).collect();
-        let more = u64::try_from(stations.len().saturating_sub(MAX_LISTED_STATIONS)).unwrap_or(u64::MAX);
-        if more > 0 {
-            names.push(self.phrases.say(key!("audit-more"), &[("stations", &self.phrases.number(more))]));
+        if stations.len() > MAX_LISTED_STATIONS {
+            names.push(tr!(self.words, "audit-more", stations = stations.len() - MAX_LISTED_STATIONS));
         }
-        let mut text = self.phrases.say(key!("audit-fetch"), &[("stations", &names.join(", "))]);
-        text.push('\n');
-        let rows = stations.iter().copied().flatten().map(|row| &self.frame.rows[*row]);
-        for together in rows.filter_map(|row| self.merged_note(row)) {
-            let _ = writeln!(text, "{together}");
-        }
-        text
+        let mut lines = vec![tr!(self.words, "audit-fetch", stations = names.join(", "))];
+        lines.extend(stations.into_iter().flatten().filter_map(|row| self.merged_note(&self.frame.rows[*row])));
+        lines.join("\n") + "\n"
     }
 
     /// Renders the differences, the risk and the conclusion.
     fn render_assessment(&self, audit: &Audit) -> String {
-        let record = &audit.record;
-        let mut text = self.heading(record.risk_limit);
-        text.push_str(&self.differences(audit));
-        let mut line = |line: String| {
-            let _ = writeln!(text, "{line}");
-        };
-        let share = |parts| self.phrases.percent(parts, 10_000);
-        line(self.phrases.say(
-            key!("audit-risk"),
-            &[
-                ("draws", &self.phrases.number(record.draws)),
-                ("risk", &share(audit.risk.in_ten_thousandths())),
-                ("limit", &self.limit(record.risk_limit)),
-            ],
-        ));
-        line(if record.risk.len() > MAX_FRACTION_LEN {
-            self.phrases.say(key!("audit-exactly-in-file"), &[("file", FILE)])
+        let (record, words) = (&audit.record, &self.words);
+        let mut lines = vec![self.heading(record.risk_limit)];
+        lines.extend(self.differences(audit));
+        let risk = numbers::percent(audit.risk.in_ten_thousandths(), 10_000, words.language());
+        lines.push(tr!(words, "audit-risk", draws = record.draws, risk, limit = self.limit(record.risk_limit)));
+        lines.push(if record.risk.len() > MAX_FRACTION_LEN {
+            tr!(words, "audit-exactly-in-file", file = FILE)
         } else {
-            self.phrases.say(key!("audit-exactly"), &[("fraction", &record.risk)])
+            tr!(words, "audit-exactly", fraction = record.risk)
         });
         match &record.conclusion {
-            Conclusion::Confirmed => line(format!("✓ {}", self.phrases.message(key!("audit-confirmed")))),
+            Conclusion::Confirmed => lines.push(format!("✓ {}", tr!(words, "audit-confirmed"))),
             Conclusion::DrawOn { draws, .. } => {
-                line(self.phrases.message(key!("audit-draw-on")));
-                if *draws >= record.plan.all_stations {
-                    line(self.phrases.message(key!("audit-dear")));
-                }
-                text.push_str(&self.render_stations(&audit.needed));
+                lines.push(tr!(words, "audit-draw-on"));
+                lines.extend((*draws >= record.plan.all_stations).then(|| tr!(words, "audit-dear")));
+                return lines.join("\n") + "\n" + &self.render_stations(&audit.needed);
             }
             Conclusion::CountAll { because } => {
-                line(self.full_count_reason(because));
-                line(format!("✗ {}", self.phrases.message(key!("audit-count-all"))));
+                lines.extend([self.full_count_reason(because), format!("✗ {}", tr!(words, "audit-count-all"))]);
             }
         }
-        text
+        lines.join("\n") + "\n"
     }
 
     fn heading(&self, limit: Ratio) -> String {
         let contests: Vec<_> = self.frame.contests.iter().map(|contest| self.contest(contest)).collect();
-        let values = [("contest", &*contests.join("; ")), ("limit", &self.limit(limit))];
-        format!("{}\n", self.phrases.say(key!("audit-heading"), &values))
+        tr!(self.words, "audit-heading", contest = contests.join("; "), limit = self.limit(limit))
     }
 
     fn limit(&self, limit: Ratio) -> String {
-        self.phrases.percent(limit.numerator(), limit.denominator())
+        numbers::percent(limit.numerator(), limit.denominator(), self.words.language())
     }
 
     /// Returns the counting instruction for a row that combines several stations.
@@ -183,23 +153,16 @@ impl<'a> AuditFormatter<'a> {
             (&merged.contest, &merged.constituency, &merged.row) == (&row.contest, &row.constituency, &row.station)
         })?;
         let stations: Vec<&str> = merged.stations.iter().map(Id::as_str).collect();
-        let values = [("row", merged.row.as_str()), ("stations", &stations.join(", "))];
-        Some(self.phrases.say(key!("audit-together"), &values))
+        Some(tr!(self.words, "audit-together", row = merged.row.as_str(), stations = stations.join(", ")))
     }
 
-    fn differences(&self, audit: &Audit) -> String {
-        let differing = &audit.record.differences;
-        let counted = self.phrases.number(u64::try_from(audit.found.len()).unwrap_or(u64::MAX));
-        if differing.is_empty() {
-            return format!("{}\n", self.phrases.say(key!("audit-agree"), &[("stations", &counted)]));
-        }
-        let number = self.phrases.number(u64::try_from(differing.len()).unwrap_or(u64::MAX));
-        let mut text = self.phrases.say(key!("audit-differ"), &[("differing", &number), ("stations", &counted)]);
-        text.push('\n');
-        for difference in differing {
-            let _ = writeln!(text, "  {}", self.difference(difference));
-        }
-        text
+    fn differences(&self, audit: &Audit) -> Vec<String> {
+        let (differences, stations) = (&audit.record.differences, audit.found.len());
+        let summary = match differences.len() {
+            0 => tr!(self.words, "audit-agree", stations),
+            differing => tr!(self.words, "audit-differ", differing, stations),
+        };
+        [summary].into_iter().chain(differences.iter().map(|entry| format!("  {}", self.difference(entry)))).collect()
     }
 
     fn difference(&self, difference: &Difference) -> String {
@@ -208,7 +171,7 @@ impl<'a> AuditFormatter<'a> {
         let figures = lines.iter().zip(reported.iter().zip(found)).filter(|(_, (reported, found))| reported != found);
         let figures: Vec<String> = figures
             .map(|(line, (reported, found))| {
-                format!("{line} {} → {}", self.phrases.number(*reported), self.phrases.number(*found))
+                format!("{line} {} → {}", self.words.whole(*reported), self.words.whole(*found))
             })
             .collect();
         let contest_suffix =
@@ -217,19 +180,16 @@ impl<'a> AuditFormatter<'a> {
     }
 
     fn full_count_reason(&self, because: &Because) -> String {
+        let words = &self.words;
         match because {
             Because::Changed { constituency, .. } => {
-                self.phrases.say(key!("audit-because-changed"), &[("constituency", constituency.as_str())])
+                tr!(words, "audit-because-changed", constituency = constituency.as_str())
             }
             Because::MoreBallots { station, .. } => {
-                self.phrases.say(key!("audit-because-more-ballots"), &[("station", station.as_str())])
+                tr!(words, "audit-because-more-ballots", station = station.as_str())
             }
-            Because::WholeBound { station, .. } => {
-                self.phrases.say(key!("audit-because-whole-bound"), &[("station", station.as_str())])
-            }
-            Because::TooManyDraws => {
-                self.phrases.say(key!("audit-because-too-many-draws"), &[("draws", &self.phrases.number(MOST_DRAWS))])
-            }
+            Because::WholeBound { station, .. } => tr!(words, "audit-because-whole-bound", station = station.as_str()),
+            Because::TooManyDraws => tr!(words, "audit-because-too-many-draws", draws = MOST_DRAWS),
         }
     }
 
@@ -239,33 +199,14 @@ impl<'a> AuditFormatter<'a> {
         let constituency = contest.and_then(|contest| contest.constituency(&assertion.constituency));
         let name = |id: &Id| {
             let option = constituency.and_then(|constituency| constituency.option(id));
-            option.map_or_else(|| id.to_string(), |option| visible(option.name.get(self.language)).into_owned())
+            option.map_or_else(|| id.to_string(), |option| visible(&self.words.translate(&option.name)).into_owned())
         };
         let is_list_contest = contest.is_some_and(Contest::is_of_lists);
-        let change = match &assertion.comparison.change {
-            Change::BelowBar { option } if !is_list_contest => {
-                self.phrases.say(key!("change-too-few"), &[("option", &name(option))])
-            }
-            Change::OverBar { option } if !is_list_contest => {
-                self.phrases.say(key!("change-enough"), &[("option", &name(option))])
-            }
-            Change::BelowBar { option } => self.phrases.say(key!("change-below-bar"), &[("option", &name(option))]),
-            Change::OverBar { option } => self.phrases.say(key!("change-over-bar"), &[("option", &name(option))]),
-            Change::Place { from, to } => {
-                self.phrases.say(key!("change-place"), &[("from", &name(from)), ("to", &name(to))])
-            }
-            Change::Seat { from, to } => {
-                self.phrases.say(key!("change-seat"), &[("from", &name(from)), ("to", &name(to))])
-            }
-            Change::Regions => self.phrases.message(key!("change-regions")),
-            Change::Quorum => self.phrases.message(key!("change-quorum")),
-            Change::Nobody => self.phrases.message(key!("change-nobody")),
-        };
+        let change = describe_change(&assertion.comparison.change, is_list_contest, &name, &self.words);
         if assertion.constituency == Id::nation() {
             return change;
         }
-        let constituency = assertion.constituency.as_str();
-        self.phrases.say(key!("audit-in-constituency"), &[("change", &change), ("constituency", constituency)])
+        tr!(self.words, "audit-in-constituency", change, constituency = assertion.constituency.as_str())
     }
 }
 
@@ -295,7 +236,7 @@ mod tests {
             for key in source.split("\"audit-").skip(1).filter_map(|rest| rest.split('"').next()) {
                 let key = format!("audit-{key}");
                 for language in Language::ALL {
-                    assert!(!Phrases::of(language).message(&key).starts_with(&key), "{key}");
+                    assert!(!Words::of(language).message(&key).starts_with(&key), "{key}");
                 }
                 asked += 1;
             }

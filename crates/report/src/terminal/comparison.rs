@@ -8,10 +8,11 @@ use saylau_tally::text::{Id, Language, visible};
 use crate::comparison::{
     ComparedContest, ComparedFigure, ComparedFigures, ComparedFinding, ComparedResult, Comparison, Presence,
 };
-use crate::view::corrections::place_name;
-use crate::view::{standing, status, titles};
+use crate::format::WordsExt;
+use crate::view::corrections::{format_value, place_name};
+use crate::view::{lookup, standing, status, titles};
 use saylau_i18n::wording::Names;
-use saylau_i18n::{Values, Words, key, numbers, tr};
+use saylau_i18n::{Values, Words, key, tr};
 use saylau_record::record::Record;
 
 /// The maximum number of stations or findings that are listed individually.
@@ -23,9 +24,8 @@ pub fn render_comparison(comparison: &Comparison, language: Language) -> String 
     let mut text = String::new();
     let results = comparison.results.iter().zip(&comparison.records);
     for (key, (result, record)) in [key!("comparison-first"), key!("comparison-second")].into_iter().zip(results) {
-        let name = Values::default().text("name", &result.edition);
         let status = status::label(record, &result.state, &words);
-        let edition = words.say(key!("comparison-edition"), &name);
+        let edition = tr!(words, "comparison-edition", name = result.edition);
         let _ = writeln!(text, "{}: {}\n    {status}; {edition}", words.message(key), result.record_sha256);
     }
     let [first, second] = &comparison.results;
@@ -62,9 +62,7 @@ fn write_contest(text: &mut String, comparison: &Comparison, contest: &ComparedC
     let place = |constituency: &Id| place_name(election, &contest.contest, constituency, words);
     for outcome in &contest.outcomes {
         let describe = |record: &Record| {
-            let result = record.results.iter().find(|result| result.contest == contest.contest);
-            let all = result.into_iter().flat_map(|result| &result.determinations);
-            let found = all.into_iter().find(|determination| determination.constituency == outcome.constituency);
+            let found = lookup::determination(&record.results, &contest.contest, &outcome.constituency);
             let none = || tr!(words, "comparison-none");
             let found = record.election.contest(&contest.contest).zip(found);
             found.map_or_else(none, |(contest, found)| standing::outcome(record, contest, found, words))
@@ -81,11 +79,7 @@ fn write_contest(text: &mut String, comparison: &Comparison, contest: &ComparedC
         return;
     }
     let title = election.contest(&contest.contest).map_or_default(|contest| titles::contest(election, contest, words));
-    let _ = writeln!(
-        text,
-        "\n{}",
-        tr!(words, "comparison-stations", stations = to_u64(contest.stations.len()), place = title)
-    );
+    let _ = writeln!(text, "\n{}", tr!(words, "comparison-stations", stations = contest.stations.len(), place = title));
     for station in contest.stations.iter().take(MAX_LISTED) {
         let key = match station.held {
             Presence::Both => key!("comparison-station"),
@@ -114,34 +108,28 @@ fn write_figures(
 }
 
 pub(super) fn figure_line(figure: &ComparedFigure, names: &Names, words: &Words) -> String {
-    let format_figure = |figure: Option<u64>| {
-        let none = || tr!(words, "correction-not-reported");
-        figure.map_or_else(none, |figure| numbers::whole(figure, words.language()))
-    };
-
     let name = match &figure.figure {
-        Corrected::Account(account) => words.message(&format!("account-{}", account.name())),
+        Corrected::Account(account) => words.account(*account),
         Corrected::Option(id) => names.option(id),
     };
     let delta = match (figure.first, figure.second) {
         (Some(first), Some(second)) if second > first => {
-            format!(" (+{})", numbers::whole(second - first, words.language()))
+            format!(" (+{})", words.whole(second - first))
         }
-        (Some(first), Some(second)) => format!(" (−{})", numbers::whole(first - second, words.language())),
+        (Some(first), Some(second)) => format!(" (−{})", words.whole(first - second)),
         _ => String::new(),
     };
-    format!("    {name}: {} → {}{delta}", format_figure(figure.first), format_figure(figure.second))
+    format!("    {name}: {} → {}{delta}", format_value(figure.first, words), format_value(figure.second, words))
 }
 
 fn write_findings(text: &mut String, key: &str, findings: &[ComparedFinding], words: &Words) {
     if findings.is_empty() {
         return;
     }
-    let values = Values::default().number("findings", to_u64(findings.len()), words);
-    let _ = writeln!(text, "\n{}", words.say(key, &values));
+    let _ = writeln!(text, "\n{}", words.say_number(key, "findings", findings.len() as u64));
     for finding in findings.iter().take(MAX_LISTED) {
         let station = if finding.station.is_empty() { String::new() } else { format!(" [{}]", finding.station) };
-        let heading = words.heading(&format!("finding-{}", finding.code));
+        let heading = words.finding_heading(&finding.code);
         let _ = writeln!(text, "  {}", visible(&format!("{}{station}: {heading}", finding.code)));
     }
     write_omitted_count(text, findings.len(), words);
@@ -149,10 +137,6 @@ fn write_findings(text: &mut String, key: &str, findings: &[ComparedFinding], wo
 
 fn write_omitted_count(text: &mut String, all: usize, words: &Words) {
     if all > MAX_LISTED {
-        let _ = writeln!(text, "  {}", tr!(words, "comparison-more", more = to_u64(all - MAX_LISTED)));
+        let _ = writeln!(text, "  {}", tr!(words, "comparison-more", more = all - MAX_LISTED));
     }
-}
-
-fn to_u64(count: usize) -> u64 {
-    u64::try_from(count).unwrap_or(u64::MAX)
 }

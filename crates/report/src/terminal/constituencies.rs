@@ -1,12 +1,13 @@
 //! Renders a table with a row for each constituency of a contest, or each region of a Senate election.
 
-use saylau_i18n::{Values, Words, key, numbers, tr, wording};
+use saylau_i18n::{Words, key, tr, wording};
 use saylau_record::record::Record;
 use saylau_tally::count::Account;
-use saylau_tally::election::{Constituency, Contest, ContestKind};
+use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Determination, Outcome};
 
+use crate::format::WordsExt;
 use crate::terminal::table::{self, Align};
 use crate::terminal::votes::Round;
 use crate::view::abstentions::Abstentions;
@@ -44,13 +45,12 @@ pub(super) fn lines(
     let row = |determination: &Determination| {
         let name = contest.constituency(&determination.constituency).map(|paper| titles::constituency(paper, words));
         let round = Round::new(record, contest, determination, words);
-        let number = |number: Option<u64>| number.map(|number| numbers::whole(number, words.language()));
+        let number = |number: Option<u64>| number.map(|number| words.whole(number));
         let figures = round.as_ref().map(|round| {
             let [abstained, spoilt] = round.without_vote().map(|(_, figure)| number(figure));
             [number(round.count.account(Account::OnList)), number(round.ballots()), abstained, spoilt, round.turnout()]
         });
-        let outcome =
-            round.and_then(|round| short_outcome(&round, contest.constituency(&determination.constituency)?, words));
+        let outcome = round.and_then(|round| short_outcome(&round, words));
         let outcome = outcome.unwrap_or_else(|| standing::outcome(record, contest, determination, words));
         let figures = figures.unwrap_or_default().map(Option::unwrap_or_default);
         [format!("  {}", name.unwrap_or_default())].into_iter().chain(figures).chain([outcome]).collect()
@@ -82,8 +82,8 @@ pub(super) fn lines(
 
 /// Summarises a common outcome with its votes and the number needed. Returns `None` for outcomes that need a full
 /// sentence.
-fn short_outcome(round: &Round, paper: &Constituency, words: &Words) -> Option<String> {
-    let Round { determination, names, .. } = round;
+fn short_outcome(round: &Round, words: &Words) -> Option<String> {
+    let Round { paper, determination, names, .. } = round;
     if !round.is_complete
         || !determination.rounds.is_empty()
         || names.are_answers()
@@ -92,17 +92,14 @@ fn short_outcome(round: &Round, paper: &Constituency, words: &Words) -> Option<S
     {
         return None;
     }
-    let with_votes = |id| Some(format!("{} {}", names.option(id), numbers::whole(round.votes(id)?, words.language())));
+    let with_votes = |id| Some(format!("{} {}", names.option(id), words.whole(round.votes(id)?)));
     let (summary, least) = match &determination.outcome {
         Outcome::Figures => {
             (paper.options.iter().map(|option| with_votes(&option.id)).collect::<Option<Vec<_>>>()?.join(", "), None)
         }
         Outcome::Elected { elected } if elected.len() == 1 => {
-            let values = Values::default().text("option", names.option(&elected[0]));
-            (
-                words.say(key!("text-elected"), &values.number("votes", round.votes(&elected[0])?, words)),
-                round.votes_needed(),
-            )
+            let (option, votes) = (names.option(&elected[0]), round.votes(&elected[0])?);
+            (tr!(words, "text-elected", option, votes), round.votes_needed())
         }
         Outcome::Runoff { between } => {
             let options = between.iter().map(with_votes).collect::<Option<Vec<_>>>()?.join(", ");

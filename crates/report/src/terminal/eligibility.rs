@@ -4,9 +4,9 @@ use jiff::civil::Date;
 use saylau_parliament::eligibility::{Check, Examination, Right, Verdict};
 use saylau_tally::text::Language;
 
+use crate::format::WordsExt;
 use saylau_i18n::citation::cited;
-use saylau_i18n::{Values, Words, tr};
-use saylau_i18n::{numbers, wording};
+use saylau_i18n::{Values, Words, tr, wording};
 use saylau_parliament::answers::put;
 use saylau_record::cell::defuse;
 
@@ -18,7 +18,7 @@ pub type Examined = (String, Examination);
 pub fn render_eligibility(candidates: &[Examined], right: Right, on: Date, language: Language) -> String {
     let words = Words::of(language);
     let mut text = String::new();
-    let values = Values::default().text("date", numbers::date(on, language));
+    let values = Values::default().text("date", words.date(on));
     put(&mut text, &words.say(&format!("eligibility-heading-{}", right.name()), &values));
     for (name, examination) in candidates {
         let verdict = words.message(&format!("{}-{}", verdict_key_prefix(right), examination.verdict.name()));
@@ -77,12 +77,9 @@ fn failed_checks(examination: &Examination) -> impl Iterator<Item = &Check> {
 }
 
 fn summary(candidates: &[Examined], right: Right, words: &Words) -> String {
-    let count = |verdict| {
-        let number = candidates.iter().filter(|(_, examination)| examination.verdict == verdict).count();
-        u64::try_from(number).unwrap_or(u64::MAX)
-    };
+    let count = |verdict| candidates.iter().filter(|(_, examination)| examination.verdict == verdict).count() as u64;
     let (eligible, not) = (count(Verdict::Eligible), count(Verdict::NotEligible));
-    let all = u64::try_from(candidates.len()).unwrap_or(u64::MAX);
+    let all = candidates.len() as u64;
     let values = Values::default()
         .number("all", all, words)
         .number("eligible", eligible, words)

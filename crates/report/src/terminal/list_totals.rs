@@ -1,8 +1,9 @@
 //! Renders each list's votes and seats, summed over all constituencies.
 
-use saylau_i18n::{Words, key, numbers, tr};
+use saylau_i18n::{Words, key, tr};
 use saylau_record::record::Record;
 
+use crate::format::WordsExt;
 use crate::terminal::table::{self, Align};
 use crate::view::contest;
 use crate::view::list_totals::{ListTotals, Total};
@@ -22,11 +23,10 @@ pub(super) fn lines(record: &Record, all: bool, words: &Words) -> Option<Vec<Str
         totals.insert(shown, Total { name: &more, votes, ..Total::default() });
     }
 
-    let language = words.language();
     let row = |total: &Total| {
         let share = contest::format_share(total.votes, base, total.threshold, words);
-        let seats = if total.seats > 0 { numbers::whole(total.seats, language) } else { String::new() };
-        vec![format!("  {}", total.name), numbers::whole(total.votes, language), share, seats]
+        let seats = if total.seats > 0 { words.whole(total.seats) } else { String::new() };
+        vec![format!("  {}", total.name), words.whole(total.votes), share, seats]
     };
     let head = [String::new()]
         .into_iter()

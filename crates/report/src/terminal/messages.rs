@@ -10,7 +10,7 @@ use saylau_tally::text::{Id, Language};
 
 use crate::findings_csv;
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, key};
+use saylau_i18n::{Words, key, tr};
 use saylau_record::certification::Certification;
 
 /// A finding with its translated message.
@@ -36,7 +36,7 @@ impl FindingMessage<'_> {
         let Some(station) = self.finding.station.as_ref().filter(|station| Some(station.as_str()) != file) else {
             return self.message.clone();
         };
-        let at = Words::of(language).say(key!("at-station"), &Values::default().text("station", station.as_str()));
+        let at = tr!(Words::of(language), "at-station", station = station.as_str());
         if self.message.to_lowercase().contains(&at.to_lowercase()) {
             return self.message.clone();
         }

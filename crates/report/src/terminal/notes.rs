@@ -3,15 +3,16 @@
 use std::collections::BTreeMap;
 
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, citation, key, tr};
+use saylau_i18n::{Values, Words, key, tr};
 use saylau_record::record::Record;
 use saylau_record::state::State;
-use saylau_tally::finding::{Code, Finding, Severity};
+use saylau_tally::finding::{Code, Severity};
 
 use crate::findings_csv;
+use crate::format::WordsExt;
 use crate::terminal::summary::Origin;
 use crate::terminal::table::Rows;
-use crate::view::{assumptions, law, rounds, status, titles};
+use crate::view::{assumptions, law, lookup, rounds, status, titles};
 
 /// The maximum number of places named for one legal caveat.
 const MAX_PLACES: usize = 5;
@@ -28,7 +29,7 @@ pub(super) fn rows(record: &Record, state: &State, headline: &[String], origin: 
     // In this state the headline names both editions.
     law.extend(law::other_edition(record, words).filter(|_| !matches!(state, State::OtherEdition { .. })));
     let warnings =
-        listed_findings(record).filter(|finding| finding.severity == Severity::Warning && origin != Origin::Record);
+        lookup::findings(record).filter(|finding| finding.severity == Severity::Warning && origin != Origin::Record);
     let warnings = warnings.map(|warning| findings_csv::message(warning, Some(&record.election), words));
     let seen: Vec<String> = warnings.chain(headline.iter().cloned()).collect();
     let assumed =
@@ -41,10 +42,6 @@ pub(super) fn rows(record: &Record, state: &State, headline: &[String], origin: 
     rows
 }
 
-fn listed_findings(record: &Record) -> impl Iterator<Item = &Finding> {
-    record.findings.listed.iter().map(|listed| &listed.finding)
-}
-
 /// Returns lines that describe what the checks found and what was not checked.
 fn check_lines(record: &Record, origin: Origin, words: &Words) -> Vec<String> {
     let found = findings_summary(record, words).unwrap_or_else(|| tr!(words, "checks-passed"));
@@ -55,7 +52,7 @@ fn check_lines(record: &Record, origin: Origin, words: &Words) -> Vec<String> {
     let counts = record.findings.counts.iter();
     let notes = counts
         .filter(|count| count.severity == Severity::Note && !assumptions::are_all_shown(&count.code, count.found));
-    let notes: Vec<String> = notes.map(|count| words.heading(&format!("finding-{}", count.code))).collect();
+    let notes: Vec<String> = notes.map(|count| words.finding_heading(&count.code)).collect();
     lines.extend((!notes.is_empty()).then(|| tr!(words, "text-notes", notes = notes.join("; "))));
     lines.extend(status::coverage_note(record, words));
     lines
@@ -81,7 +78,7 @@ pub(super) fn flags(record: &Record, headline: &[String], all: bool, words: &Wor
     let mut lines = distinct_flags(record, headline, words);
     if let Some(more) = lines.len().checked_sub(MAX_FLAGS).filter(|more| *more > 1 && !all) {
         lines.truncate(MAX_FLAGS);
-        let more = tr!(words, "text-more-doubts", more = more as u64);
+        let more = tr!(words, "text-more-doubts", more);
         lines.push(format!("! {more}"));
     }
     lines
@@ -91,19 +88,16 @@ pub(super) fn flags(record: &Record, headline: &[String], all: bool, words: &Wor
 fn distinct_flags(record: &Record, headline: &[String], words: &Words) -> Vec<String> {
     let mut flags: Vec<(String, Vec<String>)> = Vec::new();
     let mut known: BTreeMap<String, usize> = BTreeMap::new();
-    let is_single = record.results.iter().flat_map(|result| &result.determinations).count() == 1;
+    let is_single = lookup::determinations(record).count() == 1;
     for (_, contest, result) in rounds::display_order(record) {
-        let decided = result.determinations.iter();
-        for determination in
-            decided.filter(|determination| record.progress_in(&contest.id, &determination.constituency).is_none())
-        {
+        for determination in lookup::fully_counted(record, result) {
             let names = Names::new(&record.election, &contest.id, &determination.constituency, words);
             for flag in &determination.flags {
                 let text = wording::step(flag, &names, words);
                 if is_single && headline.contains(&text) {
                     continue;
                 }
-                let text = format!("{text} [{}]", citation::format(&flag.citation, words));
+                let text = words.cite(&text, &flag.citation);
                 let place = titles::place(&record.election, contest, &determination.constituency, words);
                 let at = *known.entry(text.clone()).or_insert_with(|| {
                     flags.push((text, Vec::new()));
@@ -123,11 +117,10 @@ fn distinct_flags(record: &Record, headline: &[String], words: &Words) -> Vec<St
 
 /// Summarises the numbers of errors, warnings and uncounted rows, or returns `None` if there are none.
 fn findings_summary(record: &Record, words: &Words) -> Option<String> {
-    let describe =
-        |key: &str, found: u64| (found > 0).then(|| words.say(key, &Values::default().number("found", found, words)));
+    let describe = |key: &str, found: u64| (found > 0).then(|| words.say_number(key, "found", found));
     let (blocking, accepted) = record.findings.of_severity(Severity::Blocking);
     let blocking = blocking.saturating_sub(
-        listed_findings(record).filter(|finding| finding.is_caused_by(listed_findings(record))).count() as u64,
+        lookup::findings(record).filter(|finding| finding.is_caused_by(lookup::findings(record))).count() as u64,
     );
     let accepted = describe(key!("found-accepted"), accepted).map_or_default(|accepted| format!(" ({accepted})"));
     let found = [

@@ -6,6 +6,7 @@ use saylau_tally::text::{Id, Language, visible};
 
 use super::comparison::{MAX_LISTED, figure_line};
 use crate::comparison::ComparedFigure;
+use crate::format::WordsExt;
 use crate::observed::{Difference, Observation};
 use crate::view::corrections::place_name;
 use crate::view::titles;
@@ -46,8 +47,8 @@ fn difference_lines(observation: &Observation, words: &Words) -> Vec<String> {
         .chunk_by(|a, b| (&a.contest, &a.constituency, &a.station) == (&b.contest, &b.constituency, &b.station))
     {
         let Difference { contest, constituency, station, .. } = &group[0];
-        let values = Values::default().text("place", place_name(election, contest, constituency, words));
-        lines.push(format!("  {}", words.say(key!("comparison-station"), &values.text("station", station.as_str()))));
+        let place = place_name(election, contest, constituency, words);
+        lines.push(format!("  {}", tr!(words, "comparison-station", place, station = station.as_str())));
         let names = Names::new(election, contest, constituency, words);
         for difference in group {
             let figure = ComparedFigure {
@@ -86,8 +87,7 @@ fn unmatched_lines(observation: &Observation, words: &Words) -> Vec<String> {
         let values = Values::default().text("list", visible(&named.collect::<Vec<_>>().join(", ")));
         words.say(key, &values.number("all", all.len() as u64, words).text("contests", contests.join(", ")))
     };
-    let accounts =
-        observation.unknown_accounts.iter().map(|account| words.message(&format!("account-{}", account.name())));
+    let accounts = observation.unknown_accounts.iter().map(|account| words.account(*account));
     let accounts: Vec<String> = accounts.collect();
     let lists: [(&str, Vec<&str>); 5] = [
         (key!("observed-unknown-stations"), observation.unknown_stations.iter().map(Id::as_str).collect()),

@@ -4,9 +4,9 @@ use std::fmt::Write as _;
 
 use saylau_tally::text::Language;
 
+use crate::format::WordsExt;
 use crate::html;
-use saylau_i18n::{Values, Words};
-use saylau_i18n::{numbers, tr};
+use saylau_i18n::{Values, Words, tr};
 use saylau_record::error::Error;
 use saylau_record::proof::{At, Proof, Proved, Refusal};
 use saylau_record::record::Record;
@@ -26,12 +26,12 @@ pub fn render_proved(proof: &Proof, proved: &Proved, language: Language) -> Stri
     let count = proof.subject.count();
     let mut text = format!("{}\n", html::proof_heading(&proof.subject, &words));
     let mut line = |name: &str, number: u64| {
-        let _ = writeln!(text, "  {name}: {}", numbers::whole(number, language));
+        let _ = writeln!(text, "  {name}: {}", words.whole(number));
     };
     for (account, figure) in count.accounts.iter() {
-        line(&words.message(&format!("account-{}", account.name())), figure.sum);
+        line(&words.account(*account), figure.sum);
     }
-    let votes: Vec<String> = count.votes.iter().map(|votes| numbers::whole(*votes, language)).collect();
+    let votes: Vec<String> = count.votes.iter().map(|votes| words.whole(*votes)).collect();
     let _ = writeln!(text, "  {}: {}", tr!(words, "proof-votes"), votes.join("; "));
     let _ = writeln!(
         text,

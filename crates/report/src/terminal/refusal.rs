@@ -12,7 +12,7 @@ use crate::findings_csv;
 use crate::terminal::messages::{FindingMessage, message};
 use crate::view::{outstanding, titles};
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, key, tr};
+use saylau_i18n::{Words, key, tr};
 use saylau_record::certification::Certification;
 
 /// The number of findings printed in full. The rest are counted by code.
@@ -132,8 +132,8 @@ impl Refusal<'_> {
         let certification = self.certification;
         let open: Vec<&Finding> = certification.open_causes().collect();
         if open.is_empty() {
-            let values = Values::default().number("stations", to_u64(certification.missing_stations()), words);
-            return (certification.missing_stations() > 0).then(|| words.say(key!("refusal-missing"), &values) + "\n");
+            let stations = certification.missing_stations();
+            return (stations > 0).then(|| tr!(words, "refusal-missing", stations) + "\n");
         }
         let Some(first) = open.iter().filter(|finding| !finding.lacks_figures()).min_by(|a, b| cmp_findings(a, b))
         else {
@@ -227,10 +227,6 @@ pub fn render_warnings(certification: &Certification, language: Language, render
     format!("{}\n\n", text.trim_end())
 }
 
-fn to_u64(count: usize) -> u64 {
-    u64::try_from(count).unwrap_or(u64::MAX)
-}
-
 fn cmp_findings(a: &Finding, b: &Finding) -> std::cmp::Ordering {
     a.code.cmp(&b.code).then_with(|| a.place.cmp(&b.place))
 }
@@ -262,11 +258,11 @@ fn write_by_code<'f>(
             continue;
         }
         let place = finding.place.as_ref().map_or_default(|place| format!("{}: ", findings_csv::format_place(place)));
-        let severity = words.message(if finding.severity == Severity::Blocking {
-            key!("severity-error")
+        let severity = if finding.severity == Severity::Blocking {
+            tr!(words, "severity-error")
         } else {
-            key!("severity-warning")
-        });
+            tr!(words, "severity-warning")
+        };
         let code = finding.check().unwrap_or(&finding.code);
         let _ = writeln!(text, "{severity}[{code}]: {place}{}", message.with_station(words.language()));
         if first_of_code && !message.help.is_empty() {
@@ -276,8 +272,7 @@ fn write_by_code<'f>(
     let rest: Vec<&[&Finding]> =
         by_code.iter().zip(&shares).map(|(group, share)| &group[*share..]).filter(|rest| !rest.is_empty()).collect();
     for group in &rest {
-        let _ =
-            writeln!(text, "  {}", tr!(words, "refusal-more", findings = to_u64(group.len()), code = &group[0].code));
+        let _ = writeln!(text, "  {}", tr!(words, "refusal-more", findings = group.len(), code = &group[0].code));
     }
     if !rest.is_empty() {
         let _ = writeln!(text, "{}", words.message(all));
@@ -323,9 +318,8 @@ fn write_answer(
     let _ = writeln!(text, "    [[decision]]\n    contest = {}", toml_string(contest.as_str()));
     let _ = writeln!(text, "    constituency = {}", toml_string(constituency.as_str()));
     let _ = writeln!(text, "    question = \"{name}\"\n    among = [{}]", among.join(", "));
-    let values = Values::default().number("choose", question.choose, words);
     let dots = (0..question.choose.max(1)).map(|_| "\"…\"").collect::<Vec<_>>().join(", ");
-    let _ = writeln!(text, "    chosen = [{dots}]  # {}", words.say(key!("refusal-chosen"), &values));
+    let _ = writeln!(text, "    chosen = [{dots}]  # {}", tr!(words, "refusal-chosen", choose = question.choose));
     let by = if by_lot { "\"lot\"  # lot | ruling" } else { "\"ruling\"" };
     let _ = writeln!(text, "    by = {by}\n    author = \"…\"\n    date = …");
 }

@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 use saylau_tally::commission::{Commission, Member};
 use saylau_tally::text::{Id, Language};
 
+use crate::format::WordsExt;
 use crate::signing::{Signed, ToSign};
 use crate::terminal::audit::render_audit;
 use crate::terminal::summary::who_won;
@@ -109,8 +110,7 @@ pub(crate) fn write_signatures(text: &mut String, signatures: &Signatures, words
             let _ = writeln!(text, "{}", tr!(words, "signatures-no-commission"));
         }
         Some(commission) => {
-            let name = Values::default().text("commission", commission.name.get(language));
-            let _ = writeln!(text, "{}", words.say(key!("signatures-of"), &name));
+            let _ = writeln!(text, "{}", tr!(words, "signatures-of", commission = commission.name.get(language)));
             for member in &commission.members {
                 let (mark, standing) = member_status(signatures, member);
                 let (name, role) = (member.name.get(language), role_name(member, words));
@@ -144,17 +144,16 @@ fn member_status(signatures: &Signatures, member: &Member) -> (char, &'static st
 /// Describes a file in the signatures folder. Returns `None` for valid signatures, which are listed by member, and for
 /// the list of allowed signers.
 fn describe_file(file: &str, standing: &Standing, commission: Option<&Commission>, words: &Words) -> Option<String> {
-    let named = |id: &Id| {
+    let name = |id: &Id| {
         let member = commission.and_then(|commission| commission.member(id.as_str()));
-        Values::default().text("name", member.map_or(id.as_str(), |member| member.name.get(words.language())))
+        member.map_or_else(|| id.to_string(), |member| words.translate(&member.name))
     };
-    let by_key = |key: &String| Values::default().text("key", key);
     Some(match standing {
         Standing::Counts(_) | Standing::Allowed => return None,
-        Standing::Repeated(id) => words.say(key!("signatures-repeated"), &named(id)),
-        Standing::Foreign(key) => words.say(key!("signatures-foreign"), &by_key(key)),
-        Standing::Dissent(id) => words.say(key!("signatures-dissent"), &named(id)),
-        Standing::ForeignDissent(key) => words.say(key!("signatures-foreign-dissent"), &by_key(key)),
+        Standing::Repeated(id) => tr!(words, "signatures-repeated", name = name(id)),
+        Standing::Foreign(key) => tr!(words, "signatures-foreign", key),
+        Standing::Dissent(id) => tr!(words, "signatures-dissent", name = name(id)),
+        Standing::ForeignDissent(key) => tr!(words, "signatures-foreign-dissent", key),
         Standing::Wrong(wrong) => {
             let (expected, found) = wrong.in_words(file);
             tr!(

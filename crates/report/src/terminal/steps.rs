@@ -1,25 +1,23 @@
 //! Renders the steps from the votes to each outcome, with citations, arithmetic and margins.
 
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Words, citation, tr};
+use saylau_i18n::{Words, tr};
 use saylau_record::record::Record;
 
+use crate::format::WordsExt;
 use crate::terminal::votes::{self, Round};
 use crate::view::ranked::Ranked;
-use crate::view::{closeness, contest, rounds, titles};
+use crate::view::{closeness, contest, lookup, rounds, titles};
 
 /// The number of closest margins to print.
 const MAX_MARGINS: usize = 3;
 
 /// Returns a paragraph for each decided constituency and one for the margins.
 pub(super) fn paragraphs(record: &Record, words: &Words) -> Vec<Vec<String>> {
-    let is_single = record.results.iter().flat_map(|result| &result.determinations).count() == 1;
+    let is_single = lookup::determinations(record).count() == 1;
     let mut paragraphs = Vec::new();
     for (_, contest, result) in rounds::display_order(record) {
-        let decided = result.determinations.iter();
-        for determination in
-            decided.filter(|determination| record.progress_in(&contest.id, &determination.constituency).is_none())
-        {
+        for determination in lookup::fully_counted(record, result) {
             let place = titles::place(&record.election, contest, &determination.constituency, words);
             let mut lines = vec![if is_single { tr!(words, "section-how") } else { place }];
             if contest::is_in_constituencies(&record.election, contest) {
@@ -31,11 +29,7 @@ pub(super) fn paragraphs(record: &Record, words: &Words) -> Vec<Vec<String>> {
             }
             let names = Names::new(&record.election, &contest.id, &determination.constituency, words).short();
             for step in &determination.steps {
-                lines.push(format!(
-                    "  · {} [{}]",
-                    wording::step(step, &names, words),
-                    citation::format(&step.citation, words)
-                ));
+                lines.push(format!("  · {}", words.cite(&wording::step(step, &names, words), &step.citation)));
                 lines.extend(step.comparison.iter().map(|comparison| {
                     format!(
                         "      {} – {}",

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use saylau_i18n::{Values, Words, key, numbers, tr};
+use saylau_i18n::{Words, key, tr};
 use saylau_record::record::Record;
 use saylau_record::signatures::Signatures;
 use saylau_record::state::State;
@@ -13,6 +13,7 @@ use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::text::Language;
 
+use crate::format::WordsExt;
 use crate::shell::shell_word;
 use crate::terminal::table::{self, Align, Rows};
 use crate::terminal::votes::{self, Round};
@@ -22,7 +23,7 @@ use crate::view::closeness::{self, Certain};
 use crate::view::deputies::ListDeputies;
 use crate::view::headline::Headline;
 use crate::view::parts::PartsTable;
-use crate::view::{accounts, assumptions, contest, law, rounds, standing, status, titles};
+use crate::view::{accounts, assumptions, contest, law, lookup, rounds, standing, status, titles};
 
 /// The parts of a result summary. No line contains control characters.
 pub struct Summary {
@@ -77,9 +78,7 @@ impl Summary {
         figures.extend(Some(notes::flags(record, &headline, steps, words)).filter(|flags| !flags.is_empty()));
         let state = State::of(record, signatures);
         let label = match (&state, law::edition_in_force(record)) {
-            (State::OtherEdition { edition }, Some(day)) => {
-                tr!(words, "state-other-edition-than", name = edition, day)
-            }
+            (State::OtherEdition { edition }, Some(day)) => tr!(words, "state-other-edition-than", name = edition, day),
             _ => status::label(record, &state, words),
         };
         let rows = notes::rows(record, &state, &headline, origin, words);
@@ -119,20 +118,21 @@ impl Summary {
                 (None, votes) if contests.len() == 1 => (key!("read-votes"), *votes),
                 _ => (key!("read-contests"), contests.len() as u64),
             };
-            Some(words.say(key, &Values::default().number("number", number, words)))
+            Some(words.say_number(key, "number", number))
         };
         let mut counted = amount(&first).unwrap_or_default();
         let places: BTreeSet<u64> =
             first.iter().map(|contest| accounts::contest_total(record, contest).stations).collect();
         // If contests have different numbers of stations, they may overlap, so the total is unknown.
         if let Some(&places) = places.first().filter(|least| places.len() == 1 && **least > 1) {
-            let values = Values::default().text("counted", counted).number("places", places, words);
-            counted = words.say(if are_stations { key!("read-stations") } else { key!("read-places") }, &values);
+            counted = if are_stations {
+                tr!(words, "read-stations", counted, places)
+            } else {
+                tr!(words, "read-places", counted, places)
+            };
         }
         match amount(&second) {
-            Some(runoff) => {
-                tr!(words, "read-runoff", counted, runoff)
-            }
+            Some(runoff) => tr!(words, "read-runoff", counted, runoff),
             None => counted,
         }
     }
@@ -177,9 +177,7 @@ fn seats_table(record: &Record, chamber: &Chamber, all: bool, words: &Words) -> 
     if let Some(totals) = list_totals::lines(record, all, words) {
         return Some(totals);
     }
-    let row = |party: &PartySeats| {
-        vec![format!("  {}", party.name), numbers::whole(party.seats, words.language()), party.from.clone()]
-    };
+    let row = |party: &PartySeats| vec![format!("  {}", party.name), words.whole(party.seats), party.from.clone()];
     let rows: Vec<_> = chamber.rows().map(row).collect();
     let lines = table::lines(&rows, &[Align::Left, Align::Right, Align::Left]);
     Some([tr!(words, "column-seats")].into_iter().chain(lines).collect())
@@ -188,7 +186,7 @@ fn seats_table(record: &Record, chamber: &Chamber, all: bool, words: &Words) -> 
 /// Returns a table for each contest. The runoff of a single ballot paper shares the table of its first round.
 fn contest_tables(record: &Record, all: bool, words: &Words) -> Vec<Vec<String>> {
     let (election, in_order) = (&record.election, rounds::display_order(record));
-    let is_single = election.contests.iter().filter(|contest| contest.first_round().is_none()).count() == 1;
+    let is_single = lookup::first_round_count(election) == 1;
     let mut paragraphs = Vec::new();
     for &(_, contest, result) in &in_order {
         let mut title = titles::contest(election, contest, words);
@@ -256,7 +254,7 @@ fn certainty_lines(
 /// Returns a headline, followed by a line for each contest if there are several.
 pub fn who_won(record: &Record, words: &Words) -> Vec<String> {
     let headline = Headline::new(record, Chamber::new(record, words).as_ref(), words);
-    let several = record.election.contests.iter().filter(|contest| contest.first_round().is_none()).count() > 1;
+    let several = lookup::first_round_count(&record.election) > 1;
     let line = |(_, contest, result): (_, &Contest, &ContestResult)| {
         let outcome = match result.determinations.as_slice() {
             [only] => standing::outcome(record, contest, only, words),

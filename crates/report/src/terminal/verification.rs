@@ -6,10 +6,11 @@ use saylau_i18n::message::Message;
 use saylau_record::audit::record::FILE;
 use saylau_tally::text::{Language, visible};
 
+use crate::format::WordsExt;
 use crate::terminal::signatures;
 use crate::verify::{Check, CheckKind, Status, Verification};
 use crate::view::titles;
-use saylau_i18n::{Values, Words, key, numbers, tr};
+use saylau_i18n::{Words, key, tr};
 
 /// Renders a verification: the verdict and any caveats, each failed check with its first difference, the outcome if all
 /// checks passed, and the signatures.
@@ -58,7 +59,7 @@ pub fn render_verification(verification: &Verification, language: Language) -> S
     }
     if let Some(election) = &verification.election {
         // Name the election, because the same members may have signed others.
-        let (title, date) = (titles::election(election, &words), numbers::date(election.date, language));
+        let (title, date) = (titles::election(election, &words), words.date(election.date));
         let _ = writeln!(text, "{title}, {date} ({})", election.id);
     }
     if let Some(sha256) = &verification.record_sha256 {
@@ -79,8 +80,6 @@ fn verdict(verification: &Verification, words: &Words) -> Vec<String> {
     let skipped = verification.checks.iter().filter(|check| check.status == Status::NotChecked);
     let (pages, skipped): (Vec<_>, Vec<_>) =
         skipped.partition(|check| check.kind == CheckKind::Page && other_release.is_some());
-    let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
-    let values = Values::default().number("failed", number(failed), words);
     let is_audit = verification.record_file == FILE;
     let verdict = match (failed, skipped.len()) {
         (0, _) if is_audit => key!("audit-holds"),
@@ -98,7 +97,7 @@ fn verdict(verification: &Verification, words: &Words) -> Vec<String> {
         }
         _ => key!("verdict-failed"),
     };
-    let mut first = vec![words.say(verdict, &values)];
+    let mut first = vec![words.say_number(verdict, "failed", failed as u64)];
     first.extend(verification.provisional.then(|| tr!(words, "standing-provisional")));
     let what_if = |edition| tr!(words, "standing-what-if", name = visible(edition));
     first.extend(verification.other_edition.as_deref().map(what_if));

@@ -3,13 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Words, key, numbers, tr};
+use saylau_i18n::{Words, key, tr};
 use saylau_record::record::Record;
 use saylau_tally::count::{Account, Count};
 use saylau_tally::election::{Constituency, Contest, ContestKind};
 use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::text::Id;
 
+use crate::format::WordsExt;
 use crate::terminal::summary::share_base;
 use crate::terminal::table::{self, Align};
 use crate::view::abstentions::Abstentions;
@@ -91,7 +92,7 @@ impl<'r> Round<'r> {
     }
 
     fn number(&self, number: Option<u64>) -> String {
-        number.map_or_default(|number| numbers::whole(number, self.words.language()))
+        number.map_or_default(|number| self.words.whole(number))
     }
 
     fn share_of(&self, id: &Id) -> String {

@@ -1,11 +1,12 @@
 //! Ballot accounting: voters, ballots, spoilt ballots and turnout.
 
-use saylau_i18n::{Values, Words, key, numbers, tr};
+use saylau_i18n::{Words, numbers, tr};
 use saylau_record::record::Record;
 use saylau_tally::count::{Account, Count, Figure};
 use saylau_tally::election::{Constituency, Contest, ContestKind};
 use saylau_tally::sort::CompactSort;
 
+use crate::format::WordsExt;
 use crate::view::abstentions::Abstentions;
 
 /// One row of the ballot accounts.
@@ -62,11 +63,9 @@ pub(crate) fn rows(contest: &Contest, count: &Count, abstentions: Abstentions, w
             _ => words.message(&abstentions.account_key(account)),
         },
         number: figure.sum,
-        sum: numbers::whole(figure.sum, language),
-        partial: (figure.stations < count.stations).then(|| {
-            let values = Values::default().number("reported", figure.stations, words);
-            words.say(key!("account-partial"), &values.number("stations", count.stations, words))
-        }),
+        sum: words.whole(figure.sum),
+        partial: (figure.stations < count.stations)
+            .then(|| tr!(words, "account-partial", reported = figure.stations, stations = count.stations)),
     };
     // A file that reports only invalid ballots does not imply that none were blank.
     let is_abstentions = |account| account == Account::Blank && abstentions == Abstentions::Blank;
@@ -105,8 +104,12 @@ pub(crate) fn valid_ballots(contest: &Contest, count: &Count) -> Option<u64> {
     })
 }
 
-/// Returns the share of voters who received a ballot or, if that is not reported, who cast one.
+/// Returns the number of voters who received a ballot or, if that is not reported, who cast one.
+pub(crate) fn participants(contest: &Contest, count: &Count) -> Option<u64> {
+    count.account(Account::Issued).or_else(|| ballots_cast(contest, count))
+}
+
+/// Returns the share of registered voters who [took part](participants).
 pub(crate) fn turnout(contest: &Contest, count: &Count, words: &Words) -> Option<String> {
-    let took_part = count.account(Account::Issued).or_else(|| ballots_cast(contest, count))?;
-    Some(numbers::percent(took_part, count.account(Account::OnList)?, words.language()))
+    Some(numbers::percent(participants(contest, count)?, count.account(Account::OnList)?, words.language()))
 }

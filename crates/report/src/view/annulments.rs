@@ -13,6 +13,8 @@ use saylau_tally::law::{Citation, annulment_rule};
 use saylau_tally::outcome::Outcome;
 use saylau_tally::text::{Id, visible};
 
+use crate::format::WordsExt;
+use crate::view::contest::region_name;
 use crate::view::corrections::{figure_name, format_value};
 use crate::view::{accounts, rounds, titles};
 
@@ -56,12 +58,13 @@ fn is_same_decision(first: &Annulment, second: &Annulment) -> bool {
 
 fn place_name(record: &Record, contest: &Contest, annulment: &Annulment, words: &Words) -> String {
     let place = &annulment.place;
-    let name = match annulment.area {
-        Area::Station => None,
-        Area::Region => record.election.regions.iter().find(|region| region.id == *place).map(|region| &region.name),
-        Area::Constituency => contest.constituency(place).map(|paper| &paper.name),
-    };
-    name.map_or(place.as_str(), |name| name.get(words.language())).to_owned()
+    match annulment.area {
+        Area::Station => place.to_string(),
+        Area::Region => region_name(&record.election, place, words),
+        Area::Constituency => {
+            contest.constituency(place).map_or_else(|| place.to_string(), |paper| words.translate(&paper.name))
+        }
+    }
 }
 
 /// Describes one decision, which may annul several places, and what follows from it.
@@ -69,13 +72,16 @@ fn describe(record: &Record, contest: &Contest, group: &[Annulment], words: &Wor
     let (first, language) = (&group[0], words.language());
     let is_whole = first.area == Area::Constituency && first.place == Id::nation();
     let author = first.part.iter().map(String::as_str).chain([first.author.get(language)]);
-    let values = Values::default()
-        .text("area", if is_whole { "whole" } else { first.area.name() })
-        .text("places", first_names(group.iter().map(|annulment| place_name(record, contest, annulment, words))))
-        .text("count", if group.len() == 1 { "one" } else { "other" })
-        .text("author", author.collect::<Vec<_>>().join(": "))
-        .text("date", numbers::date(first.date, language))
-        .text("reason", first.reason.get(language).trim_end_matches('.'));
+    let decision = tr!(
+        words,
+        "annulment-decision",
+        area = if is_whole { "whole" } else { first.area.name() },
+        places = first_names(group.iter().map(|annulment| place_name(record, contest, annulment, words))),
+        count = if group.len() == 1 { "one" } else { "other" },
+        author = author.collect::<Vec<_>>().join(": "),
+        date = words.date(first.date),
+        reason = first.reason.get(language).trim_end_matches('.')
+    );
     let is_awaited = group.iter().any(|annulment| annulment.awaited_stations().next().is_some());
     let mut stations = group.iter().flat_map(|annulment| &annulment.stations);
     let consequence = match first.repeat_date {
@@ -89,11 +95,7 @@ fn describe(record: &Record, contest: &Contest, group: &[Annulment], words: &Wor
     };
     let law = record.edition.law().filter(|_| !matches!(contest.kind, ContestKind::Custom(_)));
     let law = law.map(|edition| citation::format(&annulment_rule(&contest.kind, first.area, edition).0, words));
-    format!(
-        "{} {consequence}{}",
-        words.say(key!("annulment-decision"), &values),
-        law.map_or_default(|law| format!(" [{law}]"))
-    )
+    format!("{decision} {consequence}{}", law.map_or_default(|law| format!(" [{law}]")))
 }
 
 /// Returns the flags about an annulled quarter, which matter even while the repeat voting is awaited.
@@ -101,9 +103,7 @@ fn quarter_lines(record: &Record, contest: &Contest, words: &Words) -> Vec<Strin
     let results = record.results.iter().filter(|result| result.contest == contest.id);
     let flags = results.flat_map(|result| &result.determinations).flat_map(|determination| &determination.flags);
     let flags = flags.filter(|flag| flag.key.starts_with("quarter-of-"));
-    flags
-        .map(|flag| format!("{} [{}]", wording::sentence(flag, words), citation::format(&flag.citation, words)))
-        .collect()
+    flags.map(|flag| words.cite(&wording::sentence(flag, words), &flag.citation)).collect()
 }
 
 /// States the turnout without and with the annulled stations that do not vote again, if both are known.
@@ -115,8 +115,7 @@ fn turnout_line(record: &Record, contest: &Contest, words: &Words) -> Option<Str
     };
     for paper in &contest.constituencies {
         if let Some(count) = record.count_of(&contest.id, &paper.id) {
-            let ballots = count.account(Account::Issued).or_else(|| accounts::ballots_cast(contest, count));
-            add(&mut counted, ballots?, count.account(Account::OnList)?)?;
+            add(&mut counted, accounts::participants(contest, count)?, count.account(Account::OnList)?)?;
         }
         for station in contest.excluded_stations(&paper.id) {
             let issued = station.figures.as_ref().and_then(|figures| figures.accounts.get(&Account::Issued).copied());
@@ -126,9 +125,8 @@ fn turnout_line(record: &Record, contest: &Contest, words: &Words) -> Option<Str
     let percent = |[ballots, voters]: [u64; 2]| numbers::percent(ballots, voters, words.language());
     let mut all = counted;
     add(&mut all, annulled[0], annulled[1])?;
-    let values = Values::default().text("without", percent(counted)).text("with", percent(all));
     (counted[1] > 0 && annulled[1] > 0 && record.progress(&contest.id).is_none())
-        .then(|| words.say(key!("annulment-turnout"), &values))
+        .then(|| tr!(words, "annulment-turnout", without = percent(counted), with = percent(all)))
 }
 
 /// Returns the numbers that the announcement of the results has to state (Law on Elections, Art. 44(5)).
@@ -153,9 +151,7 @@ fn announced_numbers(record: &Record, words: &Words) -> Vec<String> {
     let law = citation::format(&Citation::elections("44(5)"), words);
     let numbers =
         [(key!("annulment-repeat-elections"), elections.len()), (key!("annulment-repeat-votings"), votings.len())];
-    let line = |(key, number)| {
-        format!("{} [{law}]", words.say(key, &Values::default().number("number", number as u64, words)))
-    };
+    let line = |(key, number)| format!("{} [{law}]", words.say_number(key, "number", number as u64));
     numbers.into_iter().filter(|(_, number)| *number > 0).map(line).collect()
 }
 
@@ -208,22 +204,22 @@ impl AnnulledFigures {
         let row = |figure: Corrected| {
             figures().next()?;
             let sum = figures().try_fold(0_u64, |sum, figures| sum.checked_add(figures.get(&figure)?))?;
-            Some([capitalize(&figure_name(&figure, &names, words)), numbers::whole(sum, words.language())])
+            Some([capitalize(&figure_name(&figure, &names, words)), words.whole(sum)])
         };
         let rows = Account::ALL.map(Corrected::Account).into_iter().chain(options).filter_map(row).collect();
 
         let corrections = stations.iter().flat_map(|station| &station.corrections).map(|correction| {
-            let texts = [
-                ("station", correction.station.to_string()),
-                ("figure", figure_name(&correction.figure, &names, words)),
-                ("old", super::corrections::format_old(correction, words)),
-                ("new", format_value(correction.new, words)),
-                ("author", correction.author.clone()),
-                ("date", numbers::date(correction.date, words.language())),
-                ("reason", correction.reason.clone()),
-            ];
-            let values = texts.into_iter().fold(Values::default(), |values, (name, text)| values.text(name, text));
-            words.say(key!("annulled-corrected"), &values)
+            tr!(
+                words,
+                "annulled-corrected",
+                station = correction.station.as_str(),
+                figure = figure_name(&correction.figure, &names, words),
+                old = super::corrections::format_old(correction, words),
+                new = format_value(correction.new, words),
+                author = correction.author,
+                date = words.date(correction.date),
+                reason = correction.reason
+            )
         });
         let notes = list(key!("annulled-no-protocol"), |station| station.ballots.is_none()).into_iter();
         let notes =

@@ -10,7 +10,7 @@ use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, visible};
 
 use crate::findings_csv;
-use crate::view::titles;
+use crate::view::{lookup, titles};
 
 /// Codes that can have many findings, of which only the first few are listed as assumptions.
 const TRUNCATED_CODES: [Code; 4] =
@@ -37,11 +37,6 @@ pub(crate) fn are_all_shown(code: &str, found: u64) -> bool {
         || (TRUNCATED_CODES.iter().any(|truncated| truncated.name() == code) && found <= MAX_PER_CODE as u64)
 }
 
-/// Describes whether the columns were guessed and whether names and totals were checked.
-pub(crate) fn basis(record: &Record, words: &Words) -> String {
-    describe_checks(record, true, words)
-}
-
 /// Describes whether names and totals were checked and, if `with_columns` is set, whether the columns were guessed.
 pub(crate) fn describe_checks(record: &Record, with_columns: bool, words: &Words) -> String {
     let note = record.listed(Code::RestsOn).next();
@@ -58,41 +53,33 @@ pub(crate) fn describe_checks(record: &Record, with_columns: bool, words: &Words
     )
 }
 
-/// Returns a sentence for each assumption, naming the contest if it applies to only one of several.
-pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
-    by_code(record, words).into_iter().map(|(_, line)| line).collect()
-}
-
 /// Returns the sentence for each assumption, with the code of its finding.
 pub(crate) fn by_code<'r>(record: &'r Record, words: &Words) -> Vec<(&'r str, String)> {
     let election = &record.election;
-    let with_code = |code: Code| {
-        record.findings.listed.iter().map(|listed| &listed.finding).filter(move |finding| finding.code == code)
-    };
-    // The date of a runoff is shown with that round, and `basis` covers the ballot paper and the stations.
+    // The date of a runoff is shown with that round, and `describe_checks` covers the ballot paper and the stations.
     let elsewhere = [Code::SecondRoundDay, Code::BallotPaperAssumed, Code::StationsNotStated];
     let always = ALWAYS_LISTED.into_iter().filter(|code| !elsewhere.contains(code));
     let findings: Vec<&Finding> = TRUNCATED_CODES
         .into_iter()
-        .flat_map(|code| with_code(code).take(MAX_PER_CODE))
-        .chain(always.flat_map(with_code).filter(|finding| !is_fact(finding)))
+        .flat_map(|code| record.listed(code).take(MAX_PER_CODE))
+        .chain(always.flat_map(|code| record.listed(code)).filter(|finding| !is_fact(finding)))
         .collect();
-    let message_text: Vec<String> =
+    let messages: Vec<String> =
         findings.iter().map(|finding| findings_csv::message(finding, Some(election), words)).collect();
     let mut contests: BTreeMap<&str, BTreeSet<Option<&Id>>> = BTreeMap::new();
-    for (message_text, finding) in message_text.iter().zip(&findings) {
-        contests.entry(message_text).or_default().insert(finding.contest.as_ref());
+    for (message, finding) in messages.iter().zip(&findings) {
+        contests.entry(message).or_default().insert(finding.contest.as_ref());
     }
-    let several = election.contests.iter().filter(|contest| contest.first_round().is_none()).count() > 1;
-    let once = message_text.iter().zip(&findings).filter_map(|(message_text, finding)| {
-        let is_specific = contests.remove(message_text.as_str())?.len() == 1 && several;
+    let several = lookup::first_round_count(election) > 1;
+    let once = messages.iter().zip(&findings).filter_map(|(message, finding)| {
+        let is_specific = contests.remove(message.as_str())?.len() == 1 && several;
         let contest = finding.contest.as_ref().filter(|_| is_specific).and_then(|id| election.contest(id));
         let place =
             finding.place.as_ref().filter(|_| finding.code == Code::EmptyTakenForZero).map(findings_csv::format_place);
         let about = place.or_else(|| Some(titles::contest(election, contest?, words)));
         // That sentence names the constituencies itself.
         let about = about.filter(|_| finding.code != Code::ConstituenciesNotAll);
-        let line = about.map_or_else(|| message_text.clone(), |about| format!("{about}: {message_text}"));
+        let line = about.map_or_else(|| message.clone(), |about| format!("{about}: {message}"));
         Some((finding.code.as_str(), visible(&line).into_owned()))
     });
     once.collect()
@@ -101,9 +88,8 @@ pub(crate) fn by_code<'r>(record: &'r Record, words: &Words) -> Vec<(&'r str, St
 /// Returns the assumptions that the outcome itself depends on, such as which rows form one contest. They are shown
 /// directly below the outcome, along with facts such as the result of a lot.
 pub(crate) fn conditions(record: &Record, words: &Words) -> Vec<String> {
-    let findings = record.findings.listed.iter().map(|listed| &listed.finding);
-    let facts = findings.clone().filter(|finding| is_fact(finding));
-    let conditions = findings.filter(|finding| finding.is_condition());
+    let facts = lookup::findings(record).filter(|finding| is_fact(finding));
+    let conditions = lookup::findings(record).filter(|finding| finding.is_condition());
     let to_message = |finding| findings_csv::message(finding, Some(&record.election), words);
     let mut parts = BTreeSet::new();
     let missing =
@@ -123,13 +109,12 @@ pub(crate) fn conditions(record: &Record, words: &Words) -> Vec<String> {
 
 /// Returns the findings that the inputs cover only some of the legal constituencies.
 pub(crate) fn coverage_gaps(record: &Record) -> impl Iterator<Item = &Finding> {
-    let findings = record.findings.listed.iter().map(|listed| &listed.finding);
-    findings.filter(|finding| finding.code == Code::ConstituenciesNotAll && finding.severity == Severity::Note)
+    record.listed(Code::ConstituenciesNotAll).filter(|finding| finding.severity == Severity::Note)
 }
 
 /// Returns `true` if any outcome has a legal caveat.
 pub(crate) fn has_flags(record: &Record) -> bool {
-    record.results.iter().flat_map(|result| &result.determinations).any(|determination| !determination.flags.is_empty())
+    lookup::determinations(record).any(|determination| !determination.flags.is_empty())
 }
 
 /// Returns `true` if some stations of a contest do not report invalid ballots and are assumed to have none.

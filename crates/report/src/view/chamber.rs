@@ -6,14 +6,15 @@ use saylau_tally::election::{BallotOption, Contest, ContestKind};
 use saylau_tally::law::Edition;
 use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::sort::CompactSort;
-use saylau_tally::text::{Id, Text};
+use saylau_tally::text::Id;
 
+use crate::format::WordsExt;
 use crate::view::contest::is_waiting;
 use crate::view::hemicycle::{self, Hemicycle};
 use crate::view::palette::Palette;
 use crate::view::titles::{self, is_majilis};
-use crate::view::{assumptions, rounds};
-use saylau_i18n::{Values, Words, key, numbers, tr};
+use crate::view::{assumptions, lookup, rounds};
+use saylau_i18n::{Words, key, tr};
 use saylau_record::record::Record;
 use saylau_record::state::State;
 
@@ -120,8 +121,6 @@ impl Chamber {
         if record.election.part.is_some() {
             return None;
         }
-        let contests =
-            || record.results.iter().filter_map(|result| Some((record.election.contest(&result.contest)?, result)));
         let several = |contest: &Contest| {
             contest.constituencies.len() > 1
                 || matches!(contest.kind, ContestKind::MajilisList | ContestKind::Maslikhat { .. })
@@ -129,11 +128,12 @@ impl Chamber {
         let lists = |determinations: &[Determination]| {
             determinations.iter().any(|entry| matches!(entry.outcome, Outcome::Seats { .. }))
         };
-        let (first, _) = contests().find(|(contest, result)| {
+        let (first, _) = lookup::results(record).find(|(contest, result)| {
             !matches!(contest.kind, ContestKind::Referendum { .. })
                 && (several(contest) || lists(&result.determinations))
         })?;
-        let body_contests: Vec<_> = contests().filter(|(contest, _)| is_same_body(contest, first)).collect();
+        let body_contests: Vec<_> =
+            lookup::results(record).filter(|(contest, _)| is_same_body(contest, first)).collect();
         // Use the runoff in place of the first round once it has been counted.
         let mut settled: Vec<(&Contest, &Determination)> = Vec::new();
         for (contest, result) in &body_contests {
@@ -194,12 +194,10 @@ impl Chamber {
             won.iter().flat_map(|won| [(won.constituencies, (won.colour, false)), (won.lists, (won.colour, mixed))]);
         let (counts, groups): (Vec<u64>, Vec<_>) = groups.filter(|(seats, _)| *seats > 0).unzip();
         let circle = if self.all > MAX_ROW_SEATS { hemicycle::draw(&counts, open) } else { None };
-        let whole = |seats: u64| numbers::whole(seats, words.language());
         let party = |won: &SeatTally| {
             let parts = [(key!("seats-of-constituencies"), won.constituencies), (key!("seats-of-lists"), won.lists)];
             let parts = parts.into_iter().filter(|(_, seats)| mixed && *seats > 0);
-            let parts: Vec<_> =
-                parts.map(|(key, seats)| words.say(key, &Values::default().number("seats", seats, words))).collect();
+            let parts: Vec<_> = parts.map(|(key, seats)| words.say_number(key, "seats", seats)).collect();
             PartySeats {
                 name: won.name.clone(),
                 class: format!("p{}", won.colour),
@@ -216,7 +214,8 @@ impl Chamber {
             seats,
             from: String::new(),
         }));
-        let label: Vec<_> = parties.iter().map(|party| format!("{} {}", party.name, whole(party.seats))).collect();
+        let label: Vec<_> =
+            parties.iter().map(|party| format!("{} {}", party.name, words.whole(party.seats))).collect();
         let middle = if self.can_rank_parties && self.is_complete && (open == 0 || !self.is_of_many) {
             (won[0].seats(), tr!(words, "chamber-majority", seats = self.all / 2 + 1))
         } else {
@@ -257,8 +256,7 @@ fn tally_seats(
             .count_of(&contest.id, &constituency.id)
             .filter(|_| record.progress_in(&contest.id, &constituency.id).is_none());
         // A party that was stated after the runoff appears only on the first round's ballot paper.
-        let first =
-            contest.first_round().and_then(|first| record.election.contest(first)?.constituency(&constituency.id));
+        let first = contest.first_round().and_then(|first| lookup::paper(&record.election, first, &constituency.id));
         let colours = count.map_or_default(|count| palette.paper(contest, constituency, count));
         let ballot = |id: &Id| {
             let option = constituency.option(id)?;
@@ -296,10 +294,9 @@ fn holder_entry<'a>(
     colour: usize,
     words: &Words,
 ) -> &'a mut SeatTally {
-    let translate = |name: &Text| name.get(words.language()).to_owned();
     let (holder, name, colour) = match record.election.party_of(option) {
-        Some(party) => (Holder::Party(party.id.clone()), translate(&party.name), colour),
-        None if is_list => (Holder::List(option.list_key().to_owned()), translate(&option.name), colour),
+        Some(party) => (Holder::Party(party.id.clone()), words.translate(&party.name), colour),
+        None if is_list => (Holder::List(option.list_key().to_owned()), words.translate(&option.name), colour),
         None => (Holder::NotStated, tr!(words, "seats-no-party"), 0),
     };
     won.entry(holder).or_insert_with(|| SeatTally { colour, name, ..SeatTally::default() })

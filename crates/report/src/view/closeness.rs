@@ -10,10 +10,9 @@ use saylau_tally::text::Id;
 use crate::terminal::summary;
 use crate::view::list_results::{ListResults, shortfall};
 use crate::view::margins::{Lead, describe_closest};
-use crate::view::titles;
+use crate::view::{lookup, titles};
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words};
-use saylau_i18n::{key, numbers, tr};
+use saylau_i18n::{Values, Words, key, numbers, tr};
 use saylau_record::record::Record;
 
 /// A close margin, formatted for display.
@@ -43,13 +42,9 @@ pub(crate) fn closest_margins(record: &Record, limit: usize, words: &Words) -> V
             .enumerate()
             .map(move |(at, margin)| (margin.ballots, RawMargin::Margin(closeness, margin, at == 0)))
     });
-    let mut margins_found: Vec<_> = margins.chain(leads(record)).collect();
-    margins_found.compact_sort_by_key(|(ballots, _)| *ballots);
-    margins_found
-        .into_iter()
-        .filter_map(|(_, margins_found)| margins_found.to_view(record, words))
-        .take(limit)
-        .collect()
+    let mut margins: Vec<_> = margins.chain(leads(record)).collect();
+    margins.compact_sort_by_key(|(ballots, _)| *ballots);
+    margins.into_iter().filter_map(|(_, margin)| margin.to_view(record, words)).take(limit).collect()
 }
 
 /// Returns a note that margins are unavailable, if any contest has a national threshold.
@@ -60,8 +55,8 @@ pub(crate) fn unavailable_note(record: &Record, words: &Words) -> Option<String>
 
 /// Returns the leads in contests with several votes per voter. Changing one ballot reduces a lead by two votes.
 fn leads(record: &Record) -> impl Iterator<Item = (u64, RawMargin<'_>)> {
-    let contests = record.results.iter().filter_map(|result| Some((record.election.contest(&result.contest)?, result)));
-    let several = contests.filter(|(contest, _)| contest.votes_each > 1 && record.progress(&contest.id).is_none());
+    let several =
+        lookup::results(record).filter(|(contest, _)| contest.votes_each > 1 && record.progress(&contest.id).is_none());
     several.flat_map(move |(contest, result)| {
         result.determinations.iter().filter_map(move |determination| {
             let id = &determination.constituency;
@@ -78,31 +73,27 @@ impl RawMargin<'_> {
             Self::Lead(contest, determination, _) => (*contest, &determination.constituency),
         };
         let names = Names::new(&record.election, &contest.id, id, words).short();
-        let outcomes: usize = record.results.iter().map(|result| result.determinations.len()).sum();
         let votes = |votes: u64| tr!(words, "close-votes", votes);
         let (figure, sentence) = match self {
             Self::Lead(.., lead) => (votes(lead.votes), tr!(words, "sentence", text = lead.describe(&names, words))),
             Self::Margin(_, margin, true) => {
-                let result = record.results.iter().find(|result| result.contest == contest.id)?;
-                let determination = result.determinations.iter().find(|entry| entry.constituency == *id)?;
+                let determination = lookup::determination(&record.results, &contest.id, id)?;
                 let (constituency, count) = (contest.constituency(id)?, record.count_of(&contest.id, id)?);
                 let (between, sentence) = describe_closest(constituency, count, determination, margin, &names, words);
                 let ballots = || tr!(words, "close-ballots", ballots = margin.ballots);
                 (between.filter(|votes| *votes > 0).map_or_else(ballots, votes), sentence)
             }
             Self::Margin(_, margin, false) => {
-                let values = Values::default().number("ballots", margin.ballots, words);
-                let figure = format!("≥ {}", words.say(key!("close-ballots"), &values));
-                (
-                    figure,
-                    words.say(
-                        key!("close-after"),
-                        &values.text("change", describe_change(contest, &margin.change, &names, words)),
-                    ),
-                )
+                let ballots = margin.ballots;
+                let change = describe_change(&margin.change, contest.is_of_lists(), &|id| names.option(id), words);
+                (format!("≥ {}", tr!(words, "close-ballots", ballots)), tr!(words, "close-after", ballots, change))
             }
         };
-        let place = if outcomes > 1 { titles::place(&record.election, contest, id, words) } else { String::new() };
+        let place = if lookup::has_several_outcomes(record) {
+            titles::place(&record.election, contest, id, words)
+        } else {
+            String::new()
+        };
         Some(MarginView { place, figure, sentence })
     }
 }
@@ -114,20 +105,20 @@ impl MarginView {
     }
 }
 
-fn describe_change(contest: &Contest, change: &Change, names: &Names, words: &Words) -> String {
-    let option_values = |option: &Id| Values::default().text("option", names.option(option));
-    let between = |from: &Id, to: &Id| Values::default().text("from", names.option(from)).text("to", names.option(to));
+/// Describes a change of the outcome. `name` returns the name of an option.
+pub(crate) fn describe_change(
+    change: &Change,
+    is_of_lists: bool,
+    name: &dyn Fn(&Id) -> String,
+    words: &Words,
+) -> String {
     match change {
-        Change::BelowBar { option } if contest.is_of_lists() => {
-            words.say(key!("change-below-bar"), &option_values(option))
-        }
-        Change::OverBar { option } if contest.is_of_lists() => {
-            words.say(key!("change-over-bar"), &option_values(option))
-        }
-        Change::BelowBar { option } => words.say(key!("change-too-few"), &option_values(option)),
-        Change::OverBar { option } => words.say(key!("change-enough"), &option_values(option)),
-        Change::Place { from, to } => words.say(key!("change-place"), &between(from, to)),
-        Change::Seat { from, to } => words.say(key!("change-seat"), &between(from, to)),
+        Change::BelowBar { option } if is_of_lists => tr!(words, "change-below-bar", option = name(option)),
+        Change::OverBar { option } if is_of_lists => tr!(words, "change-over-bar", option = name(option)),
+        Change::BelowBar { option } => tr!(words, "change-too-few", option = name(option)),
+        Change::OverBar { option } => tr!(words, "change-enough", option = name(option)),
+        Change::Place { from, to } => tr!(words, "change-place", from = name(from), to = name(to)),
+        Change::Seat { from, to } => tr!(words, "change-seat", from = name(from), to = name(to)),
         Change::Regions => tr!(words, "change-regions"),
         Change::Quorum => tr!(words, "change-quorum"),
         Change::Nobody => tr!(words, "change-nobody"),
@@ -200,7 +191,7 @@ pub(crate) fn certainty_view(
             Standing::OutOfReach => "out",
         },
         range: constituency.zip(count).and_then(|(paper, count)| {
-            let place = paper.options.iter().position(|other| other.id == option.option)?;
+            let place = lookup::option_index(paper, &option.option)?;
             share_range(*count.votes.get(place)?, summary::share_base(determination)?, certainty.voters)
         }),
     };
@@ -222,16 +213,16 @@ fn share_range(votes: u64, base: u64, missing: u64) -> Option<(u64, u64, u64)> {
 }
 
 fn describe_standing(prospect: &OptionStanding, determination: &Determination, names: &Names, words: &Words) -> String {
-    let values = || Values::default().text("option", names.option(&prospect.option));
-    let text_so_far = match (prospect.standing, &prospect.seats) {
-        (Standing::Certain, None) => words.say(key!("certain-elected"), &values()),
-        (Standing::Certain, Some(_)) => words.say(key!("certain-admitted"), &values()),
-        (Standing::GoesOn, _) => words.say(key!("certain-goes-on"), &values()),
-        (Standing::OutOfReach, _) => words.say(key!("certain-out-of-reach"), &values()),
+    let option = names.option(&prospect.option);
+    let standing = match (prospect.standing, &prospect.seats) {
+        (Standing::Certain, None) => tr!(words, "certain-elected", option),
+        (Standing::Certain, Some(_)) => tr!(words, "certain-admitted", option),
+        (Standing::GoesOn, _) => tr!(words, "certain-goes-on", option),
+        (Standing::OutOfReach, _) => tr!(words, "certain-out-of-reach", option),
         (Standing::Open, _) => {
             match ListResults::new(determination).list_threshold(&prospect.option).and_then(shortfall) {
-                Some(short) => words.say(key!("certain-short"), &values().number("short", short, words)),
-                None => words.say(key!("certain-open"), &values()),
+                Some(short) => tr!(words, "certain-short", option, short),
+                None => tr!(words, "certain-open", option),
             }
         }
     };
@@ -239,8 +230,8 @@ fn describe_standing(prospect: &OptionStanding, determination: &Determination, n
         Some(seats) if prospect.standing != Standing::OutOfReach => {
             let key = if seats.from == seats.to { key!("certain-seats-exactly") } else { key!("certain-seats") };
             let values = Values::default().number("from", seats.from, words).number("to", seats.to, words);
-            format!("{text_so_far}; {}", words.say(key, &values))
+            format!("{standing}; {}", words.say(key, &values))
         }
-        _ => text_so_far,
+        _ => standing,
     }
 }

@@ -3,6 +3,7 @@
 use saylau_tally::commission::Commission;
 use saylau_tally::text::Id;
 
+use crate::format::WordsExt;
 use crate::terminal::signatures::role_name;
 use saylau_i18n::{Values, Words, key, tr};
 use saylau_record::signers::fingerprint_of;
@@ -31,13 +32,13 @@ pub(crate) struct MemberRow {
 
 impl CommissionView {
     pub(crate) fn new(commission: &Commission, signed: &[Id], words: &Words) -> Self {
-        let all = u64::try_from(commission.members.len()).unwrap_or(u64::MAX);
+        let all = commission.members.len() as u64;
         let values = Values::default()
             .number("members", all, words)
             .number("must", commission.must_sign, words)
-            .number("signed", u64::try_from(signed.len()).unwrap_or(u64::MAX), words);
+            .number("signed", signed.len() as u64, words);
         let members = commission.members.iter().map(|member| MemberRow {
-            name: member.name.get(words.language()).to_owned(),
+            name: words.translate(&member.name),
             role: role_name(member, words),
             key: fingerprint_of(member),
             has_signed: signed.contains(&member.id),
@@ -50,7 +51,7 @@ impl CommissionView {
         let by_hand = signs_by_hand(commission);
         let by_law = commission.must_sign == Commission::majority(all);
         Self {
-            name: commission.name.get(words.language()).to_owned(),
+            name: words.translate(&commission.name),
             must_sign: words
                 .say(if by_hand { key!("commission-by-hand") } else { key!("commission-must-sign") }, &values),
             compare: (!by_hand).then(|| tr!(words, "commission-compare")),

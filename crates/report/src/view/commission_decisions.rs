@@ -5,7 +5,7 @@
 
 use std::collections::BTreeMap;
 
-use saylau_i18n::{Values, Words, key, tr};
+use saylau_i18n::{Words, tr};
 use saylau_record::record::Record;
 use saylau_tally::election::Contest;
 use saylau_tally::expected::{Expected, MissingStation, StatedBy};
@@ -14,7 +14,8 @@ use saylau_tally::law::{Edition, certainty};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
-use crate::view::{corrections, lower_commissions, notices, titles};
+use crate::format::WordsExt;
+use crate::view::{corrections, lookup, lower_commissions, notices, titles};
 
 /// The finding code for a station without a count.
 pub(crate) const MISSING: Code = Code::StationMissing;
@@ -45,15 +46,13 @@ impl OmittedStations {
         for station in accepted_findings(record, MISSING, &contest.id).filter_map(missing_station) {
             named.insert(station.station.clone(), station);
         }
-        let shortfall = |finding: &Finding| match (finding.values.get("stations"), finding.values.get("counted")) {
-            (Some(Value::Number(stations)), Some(Value::Number(counted))) => stations.saturating_sub(*counted),
-            _ => 0,
-        };
+        let shortfall =
+            |finding: &Finding| Some(finding.number("stations")?.saturating_sub(finding.number("counted")?));
         let stated =
-            accepted_findings(record, Code::StationsNotAsStated, &contest.id).map(shortfall).max().unwrap_or(0);
+            accepted_findings(record, Code::StationsNotAsStated, &contest.id).filter_map(shortfall).max().unwrap_or(0);
         // With a single contest, the record's finding counts give the total, including unlisted stations.
         let all = if record.election.contests.len() == 1 { accepted_count(record, MISSING) } else { 0 };
-        let missing = u64::try_from(named.len()).unwrap_or(u64::MAX).max(all).max(stated);
+        let missing = (named.len() as u64).max(all).max(stated);
         let sums = record.sums.iter().find(|sums| sums.contest == contest.id)?;
         let counted = sums.constituencies.values().fold(0_u64, |sum, count| sum.saturating_add(count.stations));
         let stations = counted.saturating_add(missing);
@@ -80,28 +79,23 @@ impl OmittedStations {
     }
 
     fn line(&self, words: &Words) -> String {
-        let values = Values::default().number("counted", self.counted, words).number("stations", self.stations, words);
+        let Self { counted, stations, .. } = self;
         if self.named.is_empty() {
-            return words.say(key!("decided-without-some"), &values);
+            return tr!(words, "decided-without-some", counted, stations);
         }
         let named = self.named.iter().take(MAX_NAMED_STATIONS).map(|entry| match entry.on_list {
-            Some(voters) => {
-                tr!(words, "decided-station", station = entry.station.as_str(), voters)
-            }
+            Some(voters) => tr!(words, "decided-station", station = entry.station.as_str(), voters),
             None => entry.station.to_string(),
         });
         let more = (self.named.len() > MAX_NAMED_STATIONS).then(|| "…".to_owned());
         let list = named.chain(more).collect::<Vec<_>>().join(", ");
-        words.say(key!("decided-without"), &values.text("list", list))
+        tr!(words, "decided-without", counted, stations, list)
     }
 }
 
 /// Returns the station that a finding reports as missing.
 pub(crate) fn missing_station(finding: &Finding) -> Option<MissingStation> {
-    let on_list = match finding.values.get("on_list") {
-        Some(Value::Number(voters)) => Some(*voters),
-        _ => None,
-    };
+    let on_list = finding.number("on_list");
     let constituency = match finding.values.get("constituency") {
         Some(Value::Text(constituency)) => Id::new(constituency.as_str()).ok(),
         _ => None,
@@ -139,7 +133,7 @@ pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
             && count.code != Code::StationsNotAsStated
     });
     let descriptions = others.map(|count| {
-        let heading = words.heading(&format!("finding-{}", count.code));
+        let heading = words.finding_heading(&count.code);
         let acceptances_for_code = record.acceptances.iter().filter(|accepted| accepted.code == count.code);
         let stations: Vec<&str> =
             acceptances_for_code.filter_map(|accepted| accepted.station.as_ref()).map(Id::as_str).collect();
@@ -161,7 +155,7 @@ pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
     match &corrections::changes_since_replaced(record, words).unwrap_or_default()[..] {
         [] => {}
         [only] => {
-            let has_others = record.results.iter().flat_map(|result| &result.determinations).nth(1).is_some();
+            let has_others = lookup::has_several_outcomes(record);
             let before = if has_others { format!("{}: {}", only.place, only.before) } else { only.before.clone() };
             lines.push(tr!(words, "decided-outcome-was", outcome = before.trim_end_matches('.')));
         }

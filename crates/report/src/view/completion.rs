@@ -1,6 +1,7 @@
 //! Names the result whose seats a repeat election or a by-election fills.
 
-use saylau_i18n::{Values, Words, citation, key, numbers};
+use crate::format::WordsExt;
+use saylau_i18n::{Values, Words, citation, key};
 use saylau_record::record::Record;
 use saylau_tally::text::visible;
 
@@ -9,7 +10,7 @@ pub(crate) fn line(record: &Record, words: &Words) -> Option<String> {
     let completed = record.completes.as_ref()?;
     let values = Values::default()
         .text("title", visible(completed.title.get(words.language())))
-        .text("date", numbers::date(completed.date, words.language()))
+        .text("date", words.date(completed.date))
         .text("former", completed.sha256.get(..8).unwrap_or_default());
     let sentence = words
         .say(if completed.by_election { key!("completes-by-election") } else { key!("completes-repeat") }, &values);

@@ -11,6 +11,7 @@ use saylau_tally::share::Threshold;
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
+use crate::format::WordsExt;
 use crate::terminal::summary;
 use crate::view::abstentions::Abstentions;
 use crate::view::accounts::{self, AccountRow};
@@ -314,7 +315,7 @@ fn is_void(outcome: &Outcome) -> bool {
 /// Returns the name of a region, falling back to its identifier.
 pub(crate) fn region_name(election: &Election, id: &Id, words: &Words) -> String {
     let region = election.regions.iter().find(|region| &region.id == id);
-    region.map_or_else(|| id.to_string(), |region| region.name.get(words.language()).to_owned())
+    region.map_or_else(|| id.to_string(), |region| words.translate(&region.name))
 }
 
 /// The kinds of outcome in the order in which a tally lists them.
@@ -370,7 +371,7 @@ pub(crate) fn base_line(
         Abstentions::None => key!("base-of-ballots"),
         _ => key!("base-with-abstentions"),
     };
-    words.say(key, &Values::default().number("base", base, words))
+    words.say_number(key, "base", base)
 }
 
 /// Describes the votes that a list, candidate or question needs, as a sentence without a full stop. `is_partial` means
@@ -408,18 +409,22 @@ pub(crate) fn required_share(
         Threshold::NotLessThan(_) if contest.is_of_lists() => numbers::threshold(bar, words.language()),
         _ => wording::threshold(bar, words),
     };
-    let values = Values::default().text("bar", share);
     Some(match (base_is_all_ballots(determination), with_number) {
-        (true, _) => words.say(key!("bar-of-ballots"), &values),
-        (false, true) => words.say(key!("bar-of-counted-votes"), &values.number("base", whole, words)),
-        (false, false) => words.say(key!("bar-of-votes"), &values),
+        (true, _) => tr!(words, "bar-of-ballots", bar = share),
+        (false, true) => tr!(words, "bar-of-counted-votes", bar = share, base = whole),
+        (false, false) => tr!(words, "bar-of-votes", bar = share),
     })
 }
 
 /// Returns the first comparison of an option's votes with a threshold, which the chart draws as a line.
 pub(crate) fn threshold(determination: &Determination) -> Option<Comparison> {
+    vote_comparisons(determination).next()
+}
+
+/// Returns every comparison of an option's votes with a threshold.
+pub(crate) fn vote_comparisons(determination: &Determination) -> impl Iterator<Item = Comparison> {
     let is_vote_step = |key: &str| ["list-", "majority-", "question-"].iter().any(|prefix| key.starts_with(prefix));
-    determination.steps.iter().filter(|step| is_vote_step(&step.key)).find_map(|step| step.comparison)
+    determination.steps.iter().filter(move |step| is_vote_step(&step.key)).filter_map(|step| step.comparison)
 }
 
 /// Formats a share without rounding it onto or across the threshold.
@@ -497,13 +502,13 @@ fn option_rows(
         OptionRow {
             name: name.to_owned(),
             beside: if name == beside { String::new() } else { beside.to_owned() },
-            votes: numbers::whole(votes, language),
+            votes: words.whole(votes),
             share: format_share(votes, row_context.base, lists.option_threshold(&option.id), words),
             // The full track represents the base of the share.
             fill: numbers::permille(votes, row_context.base),
             colour: if coloured && !row_context.outcome.is_some_and(is_void) { colours[&option.id] } else { 0 },
             below_bar: below == Some(place),
-            seats: seats.map_or_default(|list| numbers::whole(list.taken(), language)),
+            seats: seats.map_or_default(|list| words.whole(list.taken())),
             mark,
             shortfall: row_context
                 .outcome

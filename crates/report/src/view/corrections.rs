@@ -5,20 +5,21 @@ use std::collections::BTreeSet;
 use saylau_tally::correction::{Corrected, Correction};
 use saylau_tally::count::ContestSums;
 use saylau_tally::election::Election;
-use saylau_tally::law::{ChangedOutcome, ContestResult};
-use saylau_tally::outcome::{Determination, Outcome};
+use saylau_tally::law::ChangedOutcome;
+use saylau_tally::outcome::Outcome;
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, visible};
 
+use crate::format::WordsExt;
+use crate::view::lookup;
 use crate::view::replacement::{ProtocolView, ReplacementView};
 use crate::view::titles::place;
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Words, key, numbers, tr};
+use saylau_i18n::{Words, key, tr};
 use saylau_record::corrections::Corrections;
 use saylau_record::record::Record;
 use saylau_record::replaced;
 use saylau_tally::correction::WithheldCorrection;
-use saylau_tally::parts::PartCorrection;
 
 /// The corrections of a record.
 pub(crate) struct CorrectionsView {
@@ -98,7 +99,7 @@ impl CorrectionsView {
         let compares_figures = replacement.is_some();
         let (earlier, protocols, totals, totals_remark) = match replacement {
             Some(view) => (view.earlier_corrections, view.protocols, view.totals, view.totals_remark),
-            None => (0, Vec::new(), totals(lower, record, words), None),
+            None => (0, Vec::new(), totals(record, words), None),
         };
         // The effect of an earlier correction is recomputed with today's protocols, so it may never have occurred.
         let earlier_rows = made.by_ref().take(earlier).map(|row| CorrectionRow { changed: Vec::new(), ..row });
@@ -171,8 +172,11 @@ fn changes_from_corrections(record: &Record, words: &Words) -> Vec<OutcomeRow> {
     let Some(corrections) = &record.corrections else { return Vec::new() };
     let all = record.results.iter().flat_map(|result| result.determinations.iter().map(move |entry| (result, entry)));
     let changed = all.filter_map(|(result, after)| {
-        let before =
-            corrections.before.results.as_deref().and_then(|results| find_determination(results, result, after));
+        let before = corrections
+            .before
+            .results
+            .as_deref()
+            .and_then(|results| lookup::determination(results, &result.contest, &after.constituency));
         let outcome = |outcome| describe_outcome(record, &result.contest, &after.constituency, outcome, words);
         let (before, after_outcome) = (before.map(|before| &before.outcome), Some(&after.outcome));
         (before != after_outcome).then(|| OutcomeRow {
@@ -184,22 +188,12 @@ fn changes_from_corrections(record: &Record, words: &Words) -> Vec<OutcomeRow> {
     changed.collect()
 }
 
-/// Finds the determination for the same contest and constituency in `results`.
-fn find_determination<'a>(
-    results: &'a [ContestResult],
-    result: &ContestResult,
-    target: &Determination,
-) -> Option<&'a Determination> {
-    let other = results.iter().find(|other| other.contest == result.contest)?;
-    other.determinations.iter().find(|other| other.constituency == target.constituency)
-}
-
 fn row(correction: &Correction, changed: &[ChangedOutcome], record: &Record, words: &Words) -> CorrectionRow {
-    let (language, election) = (words.language(), &record.election);
+    let election = &record.election;
     CorrectionRow {
         part: String::new(),
         line: correction.line.to_string(),
-        date: numbers::date(correction.date, language),
+        date: words.date(correction.date),
         author: correction.author.clone(),
         reason: correction.reason.clone(),
         place: place_name(election, &correction.contest, &correction.constituency, words),
@@ -242,7 +236,7 @@ fn withheld_row(part: &str, correction: &WithheldCorrection, record: &Record, wo
     CorrectionRow {
         part: visible(part).into_owned(),
         line: correction.line.to_string(),
-        date: numbers::date(correction.date, words.language()),
+        date: words.date(correction.date),
         author: correction.author.clone(),
         reason: correction.reason.clone(),
         place: place_name(&record.election, &correction.contest, &correction.constituency, words),
@@ -254,9 +248,9 @@ fn withheld_row(part: &str, correction: &WithheldCorrection, record: &Record, wo
     }
 }
 
-fn totals(lower: &[PartCorrection], record: &Record, words: &Words) -> Vec<TotalRow> {
+fn totals(record: &Record, words: &Words) -> Vec<TotalRow> {
     let (election, local, mut seen) = (&record.election, record.corrections.as_ref(), BTreeSet::new());
-    let lower = || lower.iter().map(|entry| &entry.correction);
+    let lower = || record.parts.corrections.iter().map(|entry| &entry.correction);
     let made = lower().chain(local.into_iter().flat_map(|local| &local.made).map(|made| &made.correction));
     let row = |entry: &Correction| {
         let [old, new] = [local.map_or(&record.sums, |local| &local.before.sums), &record.sums]
@@ -285,8 +279,7 @@ fn total(correction: &Correction, election: &Election, sums: &[ContestSums]) -> 
     match figure {
         Corrected::Account(account) => count.accounts.get(account).map(|figure| figure.sum),
         Corrected::Option(id) => {
-            let paper = election.contest(contest)?.constituency(constituency)?;
-            count.votes.get(paper.options.iter().position(|option| option.id == *id)?).copied()
+            count.votes.get(lookup::option_index(lookup::paper(election, contest, constituency)?, id)?).copied()
         }
     }
 }
@@ -297,13 +290,13 @@ fn corrected_figure_name(correction: &Correction, election: &Election, words: &W
 
 pub(super) fn figure_name(figure: &Corrected, names: &Names, words: &Words) -> String {
     match figure {
-        Corrected::Account(account) => words.message(&format!("account-{}", account.name())),
+        Corrected::Account(account) => words.account(*account),
         Corrected::Option(id) => tr!(words, "correction-votes", option = names.option(id)),
     }
 }
 
-pub(super) fn format_value(number: Option<u64>, words: &Words) -> String {
-    number.map_or_else(|| tr!(words, "correction-not-reported"), |number| numbers::whole(number, words.language()))
+pub(crate) fn format_value(number: Option<u64>, words: &Words) -> String {
+    number.map_or_else(|| tr!(words, "correction-not-reported"), |number| words.whole(number))
 }
 
 /// Returns the display name of a contest and constituency.

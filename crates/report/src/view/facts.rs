@@ -1,15 +1,16 @@
 //! The key figures below the headline: stations, voters, ballots, turnout, assumptions and warnings.
 
-use saylau_i18n::{Values, Words, key, numbers};
+use saylau_i18n::{Values, Words, key};
 use saylau_record::places;
 use saylau_record::record::Record;
 use saylau_tally::count::Account;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::finding::Severity;
 
+use crate::format::WordsExt;
 use crate::view::abstentions::Abstentions;
-use crate::view::accounts;
 use crate::view::commission_decisions::OmittedStations;
+use crate::view::{accounts, lookup};
 
 /// A figure with the text before and after it.
 pub(crate) struct Fact {
@@ -27,7 +28,7 @@ impl Fact {
     }
 
     fn from_number(key: &str, number: u64, words: &Words) -> Self {
-        Self::new(key, number, numbers::whole(number, words.language()), words)
+        Self::new(key, number, words.whole(number), words)
     }
 }
 
@@ -37,19 +38,19 @@ pub(crate) fn contest_facts(record: &Record, contest: &Contest, turnout: Option<
     let stations = accounts::station_count(&count).filter(|_| record.progress(&contest.id).is_none());
     let stations = stations
         .filter(|_| contest.kind != ContestKind::Senate && places::are_stations(record, contest))
-        .map(|stations| {
-            let whole = |number: u64| numbers::whole(number, words.language());
-            match OmittedStations::new(record, contest) {
-                Some(OmittedStations { stations: all, .. }) => {
-                    Fact::new(key!("fact-stations"), all, format!("{} / {}", whole(stations), whole(all)), words)
-                }
-                None => Fact::from_number(key!("fact-stations"), stations, words),
-            }
+        .map(|stations| match OmittedStations::new(record, contest) {
+            Some(OmittedStations { stations: all, .. }) => Fact::new(
+                key!("fact-stations"),
+                all,
+                format!("{} / {}", words.whole(stations), words.whole(all)),
+                words,
+            ),
+            None => Fact::from_number(key!("fact-stations"), stations, words),
         });
     let voters = if contest.kind == ContestKind::Senate { "electors" } else { "voters" };
     let figures = [(voters, count.account(Account::OnList)), ("ballots", accounts::ballots_cast(contest, &count))];
     // Ballot figures differ between contests, so show them only if there is just one.
-    let is_single = record.election.contests.iter().filter(|contest| contest.first_round().is_none()).count() == 1;
+    let is_single = lookup::first_round_count(&record.election) == 1;
     let figures =
         figures.into_iter().chain(Abstentions::new(&record.mappings, &contest.id).short_rows(&count)).filter_map(
             |(key, number)| Some(Fact::from_number(&format!("fact-{key}"), number.filter(|_| is_single)?, words)),

@@ -8,13 +8,14 @@ use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{DecisionKind, Determination, ListSeats, Outcome, QuestionKind, RecordedDecision};
 use saylau_tally::sort::CompactSort;
 
+use crate::format::WordsExt;
 use crate::view::chamber::Chamber;
 use crate::view::contest::is_open;
 use crate::view::near_threshold::NearThreshold;
 use crate::view::palette::Palette;
-use crate::view::{assumptions, commission_decisions, outstanding, rounds, standing, titles};
+use crate::view::{assumptions, commission_decisions, lookup, outstanding, rounds, standing, titles};
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, key, numbers, tr};
+use saylau_i18n::{Values, Words, key, tr};
 use saylau_record::record::Record;
 use saylau_record::state::State;
 
@@ -29,6 +30,11 @@ pub(crate) struct Headline {
 }
 
 impl Headline {
+    /// Creates a headline that has only its first sentence.
+    fn plain(first: String) -> Self {
+        Self { first, ..Self::default() }
+    }
+
     /// Builds the headline for the body that the election fills, or else for all its contests, followed by caveats and
     /// the commission's decisions.
     pub(crate) fn new(record: &Record, chamber: Option<&Chamber>, words: &Words) -> Self {
@@ -45,10 +51,9 @@ impl Headline {
     }
 
     fn from_outcomes(record: &Record, chamber: Option<&Chamber>, words: &Words) -> Self {
-        let contests =
-            record.results.iter().filter_map(|result| Some((record.election.contest(&result.contest)?, result)));
         // A runoff supersedes its first round.
-        let (contests, seconds): (Vec<_>, Vec<_>) = contests.partition(|(contest, _)| contest.first_round().is_none());
+        let (contests, seconds): (Vec<_>, Vec<_>) =
+            lookup::results(record).partition(|(contest, _)| contest.first_round().is_none());
         let Some(&(contest, _)) = contests.first() else {
             return Self::default();
         };
@@ -58,11 +63,13 @@ impl Headline {
             contests.iter().flat_map(|(contest, result)| last_rounds(record, contest, result, &seconds)).collect();
         let is_whole_part = record.election.part.is_some() && !matches!(State::of(record, None), State::Counting(_));
         let headline = match (body, &last[..]) {
-            _ if is_whole_part => Self { first: tr!(words, "outcome-figures"), ..Self::default() },
+            _ if is_whole_part => Self::plain(tr!(words, "outcome-figures")),
             (Some(chamber), _) => chamber_headline(record, chamber, words),
             _ if contests.len() > 1 => multi_contest_headline(record, &last, words),
             (_, [(contest, determination)]) => single_ballot_headline(record, contest, determination, words),
-            _ if last.iter().any(|(contest, _)| record.progress(&contest.id).is_some()) => counting_headline(words),
+            _ if last.iter().any(|(contest, _)| record.progress(&contest.id).is_some()) => {
+                counting_headline(None, words)
+            }
             (_, many) => constituencies_headline(record, contest, many, words),
         };
         // An unresolved finding may change the figures, and with them the winner.
@@ -86,20 +93,18 @@ const MAX_NAMED: usize = 3;
 
 /// Returns a sentence for each tie that was settled by lot or ruling, unless the headline `first` already mentions it.
 fn settled_ties(record: &Record, first: &str, words: &Words) -> Vec<String> {
-    let outcomes = record.results.iter().flat_map(|result| &result.determinations).count();
     let by_lot = [key!("headline-elected-by-lot"), key!("headline-president-by-lot")];
     let remark = |decision: &RecordedDecision| {
         let contest = record.election.contest(&decision.contest)?;
         let names = Names::new(&record.election, &contest.id, &decision.constituency, words).short();
-        let is_in_headline =
-            |id| by_lot.iter().any(|key| first == words.say(key, &Values::default().text("option", names.option(id))));
+        let is_in_headline = |id| by_lot.iter().any(|key| first == words.say_text(key, "option", &names.option(id)));
         if decision.question == QuestionKind::Reading || decision.among.iter().any(is_in_headline) {
             return None;
         }
         let key = if decision.by == DecisionKind::Lot { key!("stand-lot") } else { key!("stand-ruling") };
         let sentence = words.say(key, &names.option_values(&decision.among));
         let place = titles::place(&record.election, contest, &decision.constituency, words);
-        Some(if outcomes > 1 { format!("{place}: {sentence}") } else { sentence })
+        Some(if lookup::has_several_outcomes(record) { format!("{place}: {sentence}") } else { sentence })
     };
     record.decisions.iter().filter_map(remark).take(MAX_REMARKS).collect()
 }
@@ -153,11 +158,7 @@ fn chamber_headline(record: &Record, chamber: &Chamber, words: &Words) -> Headli
     };
     let filled = words.say(filled, &values(chamber.filled));
     if matches!(State::of(record, None), State::Counting(_)) {
-        return if chamber.filled == 0 {
-            counting_headline(words)
-        } else {
-            Headline { stand: vec![filled], ..counting_headline(words) }
-        };
+        return counting_headline((chamber.filled > 0).then_some(filled), words);
     }
     let first = match chamber.parties.as_slice() {
         _ if !chamber.is_complete => filled,
@@ -185,7 +186,7 @@ fn pending_runoffs(places: &[String], words: &Words) -> Option<String> {
         1..=MAX_NAMED => {
             Some(words.say(key!("stand-runoffs-in"), &Values::default().names("places", places.to_vec(), words)))
         }
-        many => Some(tr!(words, "stand-runoffs", runoffs = many as u64)),
+        many => Some(tr!(words, "stand-runoffs", runoffs = many)),
     }
 }
 
@@ -215,9 +216,8 @@ fn contest_sentence(
 /// Builds the headline for several contests: each outcome if there are few, or else the number of seats and questions
 /// decided.
 fn multi_contest_headline(record: &Record, last: &[(&Contest, &Determination)], words: &Words) -> Headline {
-    let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
     let seats = |(_, entry): &(&Contest, &Determination)| match &entry.outcome {
-        Outcome::Elected { elected } => Some(number(elected.len())),
+        Outcome::Elected { elected } => Some(elected.len() as u64),
         Outcome::Seats { seats, .. } => Some(seats.iter().map(ListSeats::taken).sum()),
         _ => None,
     };
@@ -227,14 +227,10 @@ fn multi_contest_headline(record: &Record, last: &[(&Contest, &Determination)], 
     let adopted = last.iter().filter(|(_, entry)| entry.outcome == Outcome::Adopted).count();
     let counted = last.iter().filter(|(contest, _)| record.progress(&contest.id).is_none());
     let decided = counted.filter(|entry| seats(entry).is_some() || is_question(entry)).count();
-    let values = Values::default().number("all", number(last.len()), words);
+    let values = Values::default().number("all", last.len() as u64, words);
     if last.iter().any(|(contest, _)| record.progress(&contest.id).is_some()) {
-        let so_far = vec![words.say(key!("headline-contests"), &values.number("decided", number(decided), words))];
-        return if decided == 0 {
-            counting_headline(words)
-        } else {
-            Headline { stand: so_far, ..counting_headline(words) }
-        };
+        let so_far = words.say(key!("headline-contests"), &values.number("decided", decided as u64, words));
+        return counting_headline((decided > 0).then_some(so_far), words);
     }
     let each = last
         .iter()
@@ -244,7 +240,7 @@ fn multi_contest_headline(record: &Record, last: &[(&Contest, &Determination)], 
     };
     let each: Option<Vec<String>> = each.collect();
     if last.iter().filter(is_question).count() == last.len() {
-        let first = words.say(key!("headline-questions"), &values.number("adopted", number(adopted), words));
+        let first = words.say(key!("headline-questions"), &values.number("adopted", adopted as u64, words));
         return Headline { first, then: None, stand: each.unwrap_or_default() };
     }
     let first = if let Some(each) = each {
@@ -254,13 +250,15 @@ fn multi_contest_headline(record: &Record, last: &[(&Contest, &Determination)], 
     {
         words.say(key!("headline-seats-decided"), &values.number("seats", seats, words))
     } else {
-        words.say(key!("headline-contests"), &values.number("decided", number(decided), words))
+        words.say(key!("headline-contests"), &values.number("decided", decided as u64, words))
     };
-    Headline { first, ..Headline::default() }
+    Headline::plain(first)
 }
 
-fn counting_headline(words: &Words) -> Headline {
-    Headline { first: tr!(words, "headline-counting"), then: None, stand: vec![tr!(words, "stand-counting")] }
+/// Builds the headline of an incomplete count. `so_far` states what is already decided.
+fn counting_headline(so_far: Option<String>, words: &Words) -> Headline {
+    let stand = vec![so_far.unwrap_or_else(|| tr!(words, "stand-counting"))];
+    Headline { first: tr!(words, "headline-counting"), then: None, stand }
 }
 
 /// Builds the headline for constituencies without party data, stating how many have a winner.
@@ -270,7 +268,6 @@ fn constituencies_headline(
     last: &[(&Contest, &Determination)],
     words: &Words,
 ) -> Headline {
-    let number = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
     let decided = |(_, entry): &&(&Contest, &Determination)| {
         matches!(
             entry.outcome,
@@ -279,7 +276,7 @@ fn constituencies_headline(
     };
     let decided_count = last.iter().filter(decided).count();
     let values =
-        Values::default().number("decided", number(decided_count), words).number("all", number(last.len()), words);
+        Values::default().number("decided", decided_count as u64, words).number("all", last.len() as u64, words);
     let key = match first.kind {
         ContestKind::Senate => key!("headline-senators"),
         ContestKind::MajilisConstituency | ContestKind::Maslikhat { .. } => key!("headline-deputies"),
@@ -310,8 +307,7 @@ fn senator_sentence(
     let Outcome::Elected { elected } = &determination.outcome else { return None };
     let region = contest.constituency(&determination.constituency).filter(|_| contest.kind == ContestKind::Senate)?;
     let names = Names::new(&record.election, &contest.id, &region.id, words);
-    let values = Values::default().text("option", names.options(elected));
-    Some(words.say(key!("headline-senator"), &values.text("region", titles::constituency(region, words))))
+    Some(tr!(words, "headline-senator", option = names.options(elected), region = titles::constituency(region, words)))
 }
 
 /// Builds the headline for an election with a single ballot paper.
@@ -327,7 +323,6 @@ fn single_ballot_headline(
     let near = NearThreshold::find(determination);
     let then = |in_key: &str, out_key: &str| {
         near.as_ref().map(|near| {
-            let values = Values::default().number("votes", near.votes, words);
             let key = match near.votes {
                 0 => key!("then-exactly"),
                 _ if near.met => in_key,
@@ -337,7 +332,7 @@ fn single_ballot_headline(
             let colour = colour.map_or(0, |(constituency, count)| {
                 Palette::new(record).option(contest, constituency, count, &near.option)
             });
-            (colour, names.option(&near.option), words.say(key, &values))
+            (colour, names.option(&near.option), words.say_number(key, "votes", near.votes))
         })
     };
     if record.progress_in(&contest.id, &determination.constituency).is_some() {
@@ -352,18 +347,15 @@ fn single_ballot_headline(
         return Headline {
             first,
             then: then(key!("then-over-so-far"), key!("then-short-so-far")),
-            stand: [Some("stand-counting"), contest.ranked_reading().map(|_| "ranked-first-only")]
+            stand: [tr!(words, "stand-counting")]
                 .into_iter()
-                .flatten()
-                .map(|key| words.message(key))
+                .chain(contest.ranked_reading().map(|_| tr!(words, "ranked-first-only")))
                 .collect(),
         };
     }
     let outcome_text = || wording::outcome(determination, &names, words);
     match &determination.outcome {
-        _ if wording::tie(determination, &names, words).is_some() => {
-            Headline { first: outcome_text(), ..Headline::default() }
-        }
+        _ if wording::tie(determination, &names, words).is_some() => Headline::plain(outcome_text()),
         _ if is_open(determination) => {
             Headline { first: tr!(words, "headline-open"), then: None, stand: vec![outcome_text()] }
         }
@@ -371,16 +363,15 @@ fn single_ballot_headline(
             let all = seats.iter().map(ListSeats::taken).sum::<u64>() + vacant;
             let mut won: Vec<_> = seats.iter().filter(|list| list.seats > 0).collect();
             won.compact_sort_by_key(|list| std::cmp::Reverse(list.taken()));
-            let Some(first) = won.first() else { return Headline { first: outcome_text(), ..Headline::default() } };
+            let Some(first) = won.first() else { return Headline::plain(outcome_text()) };
             let values = Values::default().number("seats", first.taken(), words).number("all", all, words);
             let (tied, behind) = won.split_at(won.partition_point(|list| list.taken() == first.taken()));
             let key = if tied.len() > 1 { key!("headline-no-first") } else { key!("headline-seats") };
             let say = |key: &str, lists: &[&ListSeats], seats: fn(&ListSeats) -> u64| {
-                let format_list = |list: &&ListSeats| {
-                    format!("{}\u{a0}— {}", names.option(&list.option), numbers::whole(seats(list), words.language()))
-                };
+                let format_list =
+                    |list: &&ListSeats| format!("{}\u{a0}— {}", names.option(&list.option), words.whole(seats(list)));
                 let items: Vec<_> = lists.iter().filter(|list| seats(list) > 0).map(format_list).collect();
-                (!items.is_empty()).then(|| words.say(key, &Values::default().text("list", items.join(", "))))
+                (!items.is_empty()).then(|| words.say_text(key, "list", &items.join(", ")))
             };
             let others = say(key!("stand-others"), behind, ListSeats::taken);
             let vacant = say(key!("stand-vacant"), &won, |list| list.vacant);
@@ -389,7 +380,6 @@ fn single_ballot_headline(
                 .iter()
                 .filter(|step| ["list-below-bar", "own-bar-missed"].contains(&step.key.as_str()))
                 .count();
-            let below = u64::try_from(below).unwrap_or(0);
             let below = (below > 0).then(|| tr!(words, "stand-below", lists = below));
             Headline {
                 first: words
@@ -406,9 +396,7 @@ fn single_ballot_headline(
                 (false, true) => key!("headline-elected-by-lot"),
             };
             let first = match elected.as_slice() {
-                [winner] if !names.are_answers() => {
-                    words.say(key, &Values::default().text("option", names.option(winner)))
-                }
+                [winner] if !names.are_answers() => words.say_text(key, "option", &names.option(winner)),
                 _ => outcome_text(),
             };
             Headline { first, then: then(key!("then-over-half"), key!("then-short-of-half")), stand: Vec::new() }
@@ -417,8 +405,8 @@ fn single_ballot_headline(
             let first = words.say(key!("headline-runoff"), &names.option_values(between));
             Headline { first, then: then(key!("then-over-half"), key!("then-short-of-half")), stand: Vec::new() }
         }
-        Outcome::Adopted => Headline { first: tr!(words, "headline-adopted"), ..Headline::default() },
-        Outcome::NotValid => Headline { first: tr!(words, "headline-no-quorum"), ..Headline::default() },
-        _ => Headline { first: outcome_text(), ..Headline::default() },
+        Outcome::Adopted => Headline::plain(tr!(words, "headline-adopted")),
+        Outcome::NotValid => Headline::plain(tr!(words, "headline-no-quorum")),
+        _ => Headline::plain(outcome_text()),
     }
 }

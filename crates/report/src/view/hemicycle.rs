@@ -44,19 +44,19 @@ pub(crate) fn draw(lists: &[u64], vacant: u64) -> Option<Hemicycle> {
         return None;
     }
     let rows = seats_per_row(total);
-    let mut places: Vec<(u64, u64, u64)> = Vec::new();
+    let mut places: Vec<(u64, u64)> = Vec::new();
     for (row, count) in rows.iter().enumerate() {
         let radius = radius(row, rows.len());
         for index in 0..*count {
             let angle = if *count == 1 { HALF_TURN / 2 } else { HALF_TURN * index / (count - 1) };
-            places.push((angle, radius, index));
+            places.push((angle, radius));
         }
     }
     // Sort from left to right, then from the outside in, so that each list's seats are contiguous.
     places.compact_sort_by(|a, b| a.0.cmp(&b.0).then(b.1.cmp(&a.1)));
     let colours = lists.iter().zip(1..).flat_map(|(seats, colour)| (0..*seats).map(move |_| colour));
     let colours = colours.chain((0..vacant).map(|_| 0));
-    let seats = places.iter().zip(colours).map(|((angle, radius, _), colour)| seat(*angle, *radius, colour)).collect();
+    let seats = places.iter().zip(colours).map(|((angle, radius), colour)| seat(*angle, *radius, colour)).collect();
     let gap =
         if rows.len() > 1 { (OUTER_RADIUS - INNER_RADIUS) / u64::try_from(rows.len() - 1).ok()? } else { OUTER_RADIUS };
     // Adjacent seats in a row are about 3.14 * radius / seats apart.
@@ -72,13 +72,12 @@ pub(crate) fn draw(lists: &[u64], vacant: u64) -> Option<Hemicycle> {
 
 fn seat(angle: u64, radius: u64, colour: usize) -> Seat {
     // The angle increases clockwise from the left end.
-    let (x, left) = if angle <= HALF_TURN / 2 {
-        (radius * cosine(angle) / 1_000_000, true)
-    } else {
-        (radius * cosine(HALF_TURN - angle) / 1_000_000, false)
-    };
     let centre = OUTER_RADIUS + MARGIN;
-    let x = if left { centre - x } else { centre + x };
+    let x = if angle <= HALF_TURN / 2 {
+        centre - radius * cosine(angle) / 1_000_000
+    } else {
+        centre + radius * cosine(HALF_TURN - angle) / 1_000_000
+    };
     Seat { x, y: centre - radius * sine(angle) / 1_000_000, colour }
 }
 
@@ -122,8 +121,7 @@ fn seats_per_row(total: u64) -> Vec<u64> {
 }
 
 fn radius(row: usize, rows: usize) -> u64 {
-    let number = |rows: usize| u64::try_from(rows).unwrap_or(0);
-    let out = ((OUTER_RADIUS - INNER_RADIUS) * number(row)).checked_div(number(rows.saturating_sub(1)));
+    let out = ((OUTER_RADIUS - INNER_RADIUS) * row as u64).checked_div(rows.saturating_sub(1) as u64);
     // A single row is drawn slightly inside the outer radius, leaving room for the seat count.
     out.map_or((OUTER_RADIUS * 4 + INNER_RADIUS) / 5, |out| INNER_RADIUS + out)
 }

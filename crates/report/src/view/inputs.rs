@@ -2,20 +2,22 @@
 
 use jiff::civil::Date;
 use saylau_tally::election::Election;
-use saylau_tally::finding::{Severity, Source};
+use saylau_tally::finding::Source;
 use saylau_tally::outcome::{DecisionKind, RecordedDecision};
 use saylau_tally::text::{Id, Text};
 
 use crate::findings_csv;
+use crate::format::WordsExt;
 use crate::view::assumptions;
+use crate::view::corrections::place_name;
 use crate::view::mappings::MappingsView;
-use crate::view::titles::place;
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, key, numbers, tr};
+use saylau_i18n::{Words, key, tr};
 use saylau_record::record::{FindingsRecord, Record};
 use saylau_record::secrecy::DEFINITION;
 
 /// The view of a result's inputs.
+#[derive(Default)]
 pub(crate) struct InputsView {
     /// The unconfirmed assumptions.
     pub(crate) assumed: Vec<String>,
@@ -96,12 +98,12 @@ pub(crate) struct SourceRow {
 
 impl InputsView {
     pub(crate) fn new(record: &Record, words: &Words) -> Self {
-        let assumed = assumptions::lines(record, words);
+        let assumed = assumptions::by_code(record, words).into_iter().map(|(_, line)| line).collect::<Vec<_>>();
         let is_clean = assumed.is_empty() && !assumptions::has_flags(record);
         Self {
             none: words.message(if is_clean { key!("findings-none") } else { key!("findings-no-warnings") }),
             assumed,
-            basis: assumptions::basis(record, words),
+            basis: assumptions::describe_checks(record, true, words),
             acceptances: acceptance_rows(record, words),
             decisions: record
                 .decisions
@@ -123,32 +125,23 @@ impl InputsView {
         words: &Words,
     ) -> Self {
         let found: u64 = findings.counts.iter().map(|count| count.found).fold(0, u64::saturating_add);
-        let listed = u64::try_from(findings.listed.len()).unwrap_or(u64::MAX);
-        let whole = |number: u64| numbers::whole(number, words.language());
+        let listed = findings.listed.len() as u64;
         let unlisted = (found > listed).then(|| tr!(words, "findings-unlisted", listed, found));
         let rows = findings.rows_set_aside;
-        let set_aside = Values::default().number("rows", rows, words);
         Self {
-            assumed: Vec::new(),
-            basis: String::new(),
             counts: count_rows(findings, words),
             none: tr!(words, "findings-none"),
             listed: listed_rows(findings, election, words),
             unlisted,
-            rows_set_aside: (rows > 0).then(|| words.say(key!("rows-set-aside"), &set_aside)),
-            acceptances: Vec::new(),
-            decisions: Vec::new(),
-            parameters: Vec::new(),
-            edition_sha256: String::new(),
-            mappings: MappingsView::default(),
+            rows_set_aside: (rows > 0).then(|| tr!(words, "rows-set-aside", rows)),
             sources: sources
                 .iter()
                 .map(|source| SourceRow {
                     path: source.path.clone(),
-                    read: whole(source.rows_read),
-                    counted: whole(source.rows_counted),
-                    set_aside: whole(source.rows_set_aside),
-                    bytes: if source.sha256.is_empty() { "–".to_owned() } else { whole(source.bytes) },
+                    read: words.whole(source.rows_read),
+                    counted: words.whole(source.rows_counted),
+                    set_aside: words.whole(source.rows_set_aside),
+                    bytes: if source.sha256.is_empty() { "–".to_owned() } else { words.whole(source.bytes) },
                     sha256: if source.sha256.is_empty() {
                         tr!(words, "digest-withheld")
                     } else {
@@ -156,25 +149,20 @@ impl InputsView {
                     },
                 })
                 .collect(),
+            ..Self::default()
         }
     }
-}
-
-fn severity(severity: Severity, words: &Words) -> (String, &'static str) {
-    let name = findings_csv::severity_name(severity);
-    (words.message(&format!("severity-{name}")), name)
 }
 
 fn count_rows(findings: &FindingsRecord, words: &Words) -> Vec<FindingRow> {
     let row = |count: &saylau_record::record::FindingCount| {
         let class = findings_csv::severity_name(count.severity);
-        let format_count = |key: &str, found: u64| words.say(key, &Values::default().number("found", found, words));
         let accepted =
-            (count.accepted > 0).then(|| format!(" · {}", format_count(key!("found-accepted"), count.accepted)));
+            (count.accepted > 0).then(|| format!(" · {}", tr!(words, "found-accepted", found = count.accepted)));
         FindingRow {
-            said: format_count(&format!("found-{class}"), count.found) + &accepted.unwrap_or_default(),
+            said: words.say_number(&format!("found-{class}"), "found", count.found) + &accepted.unwrap_or_default(),
             class,
-            heading: words.heading(&format!("finding-{}", count.code)),
+            heading: words.finding_heading(&count.code),
             code: count.code.clone(),
         }
     };
@@ -183,10 +171,10 @@ fn count_rows(findings: &FindingsRecord, words: &Words) -> Vec<FindingRow> {
 
 fn listed_rows(findings: &FindingsRecord, election: Option<&Election>, words: &Words) -> Vec<ListedRow> {
     let row = |listed: &saylau_record::record::ListedFinding| {
-        let (severity, class) = severity(listed.finding.severity, words);
+        let class = findings_csv::severity_name(listed.finding.severity);
         ListedRow {
             class,
-            severity,
+            severity: words.message(&format!("severity-{class}")),
             place: listed.finding.place.as_ref().map_or_default(findings_csv::format_place),
             station: listed.finding.station.as_ref().map_or_default(Id::to_string),
             message: findings_csv::message(&listed.finding, election, words),
@@ -203,13 +191,13 @@ pub(crate) fn stated_author(author: Option<&Text>, words: &Words) -> String {
 
 /// Returns the date of a decision, or an empty string if nobody stated one.
 pub(crate) fn stated_date(date: Option<Date>, words: &Words) -> String {
-    date.map_or_default(|date| numbers::date(date, words.language()))
+    date.map_or_default(|date| words.date(date))
 }
 
 fn acceptance_rows(record: &Record, words: &Words) -> Vec<AcceptanceRow> {
     let language = words.language();
     let row = |acceptance: &saylau_tally::finding::Acceptance| AcceptanceRow {
-        heading: words.heading(&format!("finding-{}", acceptance.code)),
+        heading: words.finding_heading(&acceptance.code),
         about: [&acceptance.contest, &acceptance.station]
             .into_iter()
             .flatten()
@@ -229,9 +217,8 @@ pub(crate) fn decision_row(election: &Election, decision: &RecordedDecision, wor
         DecisionKind::Lot => key!("decision-lot"),
         DecisionKind::Ruling => key!("decision-ruling"),
     };
-    let contest = election.contest(&decision.contest);
     DecisionRow {
-        place: contest.map_or_default(|contest| place(election, contest, &decision.constituency, words)),
+        place: place_name(election, &decision.contest, &decision.constituency, words),
         kind: words.message(kind),
         among: names.choices(&decision.among),
         chosen: names.choices(&decision.chosen),
@@ -244,13 +231,13 @@ fn parameter_rows(record: &Record, words: &Words) -> Vec<ParameterRow> {
     let row = |parameter: &saylau_tally::law::Parameter| ParameterRow {
         name: words.message(&format!("parameter-{}", parameter.key)),
         value: wording::parameter(parameter, words),
-        from: numbers::date(parameter.from, words.language()),
+        from: words.date(parameter.from),
         source: parameter.source.clone(),
     };
     let quorum = record.election.quorum().map(|quorum| ParameterRow {
         name: tr!(words, "parameter-own-quorum"),
         value: quorum.written(),
-        from: numbers::date(record.election.date, words.language()),
+        from: words.date(record.election.date),
         source: DEFINITION.to_owned(),
     });
     record.edition.parameters.iter().map(row).chain(quorum).collect()

@@ -2,7 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use saylau_i18n::{Values, Words, citation, key, numbers, tr, wording};
+use crate::view::lookup;
+use saylau_i18n::{Words, citation, tr, wording};
 use saylau_record::record::Record;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::finding::Code;
@@ -23,7 +24,7 @@ pub(crate) fn row(record: &Record, words: &Words) -> (String, Vec<String>) {
     }
     let mut lines: Vec<String> = by_act.iter().map(|(act, cited)| format_act(record, *act, cited, words)).collect();
     if lines.is_empty() {
-        lines.push(words.say(key!("text-edition"), &edition_date_values(record, words)));
+        lines.push(tr!(words, "text-edition", date = record.edition.in_force_from));
     }
     (tr!(words, "row-law"), lines)
 }
@@ -58,7 +59,7 @@ pub(crate) fn cites_missing_wording(record: &Record) -> bool {
 
 /// Returns the provisions that the steps cite.
 fn citations(record: &Record) -> BTreeSet<&Citation> {
-    let steps = record.results.iter().flat_map(|result| &result.determinations).flat_map(|entry| &entry.steps);
+    let steps = lookup::determinations(record).flat_map(|entry| &entry.steps);
     steps.map(|step| &step.citation).filter(|cited| cited.act != Act::Custom).collect()
 }
 
@@ -72,13 +73,9 @@ fn format_act(record: &Record, act: Act, cited: &[Citation], words: &Words) -> S
             tr!(words, "act-amended-1998")
         }
         Act::Constitution2026 => name.to_owned(),
-        _ => words.say(key!("act-as-of"), &edition_date_values(record, words).text("act", name)),
+        _ => tr!(words, "act-as-of", act = name, date = record.edition.in_force_from),
     };
     format!("{name}, {articles}")
-}
-
-fn edition_date_values(record: &Record, words: &Words) -> Values {
-    Values::default().text("date", numbers::date(record.edition.in_force_from, words.language()))
 }
 
 /// Describes the custom rule that all contests share, or refers to the individual contests if their rules differ.
@@ -106,11 +103,11 @@ pub(crate) fn describe_rule(contest: &Contest, rule: &CustomRule, words: &Words)
     sentences.extend(contest.has_national_threshold().then(|| tr!(words, "rule-threshold-in-nation")));
     for (name, threshold) in contest.lists.list_thresholds() {
         let list = contest.constituencies.iter().flat_map(|entry| &entry.options).find(|option| option.is_called(name));
-        let values = Values::default().text("list", list.map_or(name, |list| list.name.get(words.language())));
+        let list = list.map_or(name, |list| list.name.get(words.language()));
         sentences.push(if threshold.exempts() {
-            words.say(key!("rule-list-exempt"), &values)
+            tr!(words, "rule-list-exempt", list)
         } else {
-            words.say(key!("rule-list-threshold"), &values.text("bar", wording::threshold(threshold, words)))
+            tr!(words, "rule-list-threshold", list, bar = wording::threshold(threshold, words))
         });
     }
     sentences

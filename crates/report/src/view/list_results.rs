@@ -2,11 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use saylau_i18n::{Values, Words};
+use saylau_i18n::Words;
 use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome, Step, Value};
 use saylau_tally::text::Id;
 
 use super::contest::threshold;
+use crate::format::WordsExt;
 
 /// An index of a determination by list.
 pub(crate) struct ListResults<'d> {
@@ -57,5 +58,5 @@ pub(crate) fn shortfall(comparison: Comparison) -> Option<u64> {
 
 /// Formats the [`shortfall`] with the message `key`.
 pub(crate) fn shortfall_note(key: &str, comparison: Comparison, words: &Words) -> Option<String> {
-    Some(words.say(key, &Values::default().number("votes", shortfall(comparison)?, words)))
+    Some(words.say_number(key, "votes", shortfall(comparison)?))
 }

@@ -11,6 +11,7 @@ use saylau_tally::outcome::{Comparison, ListSeats};
 use saylau_tally::rules::CustomRule;
 use saylau_tally::sort::CompactSort;
 
+use crate::format::WordsExt;
 use crate::terminal::summary;
 use crate::view::contest::{self, ConstituencyView, OptionRow};
 use crate::view::list_results::{ListResults, shortfall_note};
@@ -74,11 +75,11 @@ impl<'r> ListTotals<'r> {
     pub(crate) fn to_view(&self, contest: &Contest, palette: &Palette, words: &Words) -> ConstituencyView {
         let row = |total: &Total| OptionRow {
             name: total.name.to_owned(),
-            votes: numbers::whole(total.votes, words.language()),
+            votes: words.whole(total.votes),
             share: contest::format_share(total.votes, self.base, total.threshold, words),
             fill: numbers::permille(total.votes, self.base),
             colour: palette.party(total.key),
-            seats: numbers::whole(total.seats, words.language()),
+            seats: words.whole(total.seats),
             shortfall: total
                 .threshold
                 .filter(|_| contest.has_national_threshold())

@@ -4,7 +4,7 @@
 use std::collections::BTreeSet;
 
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Words, citation, numbers, tr};
+use saylau_i18n::{Words, numbers, tr};
 use saylau_record::record::Record;
 use saylau_tally::election::{Constituency, Contest, Role};
 use saylau_tally::expected::{Expected, MissingStation, StatedBy};
@@ -13,9 +13,10 @@ use saylau_tally::law::{Certainty, Edition, certainty};
 use saylau_tally::outcome::{Determination, Outcome, Step};
 use saylau_tally::text::{Id, Language};
 
+use crate::format::WordsExt;
 use crate::protocol::reading::strip_advice;
 use crate::terminal::summary;
-use crate::view::{commission_decisions, contest, rounds, standing, titles};
+use crate::view::{commission_decisions, contest, lookup, rounds, standing, titles};
 
 /// The current state of one constituency in one contest.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -78,7 +79,7 @@ pub fn races(record: &Record, findings: &[Finding], language: Language) -> Vec<R
         record.election.contests.iter().map(|entry| expected_stations(record, entry, findings)).collect();
     let certain = |edition: &Edition| certainty(&record.election, &record.sums, &record.results, &expected, edition);
     let certain = record.edition.law().map_or_default(certain);
-    let several = record.results.iter().map(|result| result.determinations.len()).sum::<usize>() > 1;
+    let several = lookup::has_several_outcomes(record);
     let mut races = Vec::new();
     for (_, contest, result) in rounds::display_order(record) {
         let Some(expected) = expected.iter().find(|expected| expected.contest == contest.id) else { continue };
@@ -149,13 +150,7 @@ impl Race {
                 is_against_all: paper.options[at].role == Role::AgainstAll,
             })
         });
-        let flag = |flag: &Step| {
-            format!(
-                "{} [{}]",
-                strip_advice(&wording::step(flag, &names, words)),
-                citation::format(&flag.citation, words)
-            )
-        };
+        let flag = |flag: &Step| words.cite(&strip_advice(&wording::step(flag, &names, words)), &flag.citation);
         let against_all = standing::against_all_flag(determination);
         Self {
             place: String::new(),

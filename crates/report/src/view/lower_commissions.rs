@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_i18n::{Values, Words, key, tr};
+use saylau_i18n::{Words, key, tr};
 use saylau_record::record::Record;
 use saylau_tally::finding::Code;
 use saylau_tally::parts::PartAcceptance;
@@ -10,8 +10,8 @@ use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, visible};
 
 use crate::findings_csv;
-use crate::view::inputs;
-use crate::view::titles;
+use crate::format::WordsExt;
+use crate::view::{inputs, titles};
 
 /// A finding that a lower commission accepted.
 pub(crate) struct AcceptedRow {
@@ -35,7 +35,7 @@ pub(crate) fn accepted_rows(record: &Record, words: &Words) -> Vec<AcceptedRow> 
             .as_ref()
             .and_then(|id| election.contest(id))
             .filter(|_| election.contests.len() > 1);
-        let heading = words.heading(&format!("finding-{}", acceptance.finding.code));
+        let heading = words.finding_heading(&acceptance.finding.code);
         let details = if acceptance.unlisted > 0 {
             tr!(words, "below-unlisted", more = acceptance.unlisted)
         } else {
@@ -48,7 +48,7 @@ pub(crate) fn accepted_rows(record: &Record, words: &Words) -> Vec<AcceptedRow> 
             station: acceptance.finding.station.as_ref().map_or_default(Id::to_string),
             finding: format!("{heading}. {details}"),
             author: inputs::stated_author(acceptance.author.as_ref(), words),
-            reason: acceptance.reason.get(words.language()).to_owned(),
+            reason: words.translate(&acceptance.reason),
         }
     };
     let mut rows: Vec<_> = record.parts.acceptances.iter().map(row).collect();
@@ -74,7 +74,7 @@ pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
     let accepted: BTreeSet<&str> = others.into_iter().map(|entry| entry.part.as_str()).collect();
     for (key, parts) in [(key!("below-corrected"), corrected), (key!("below-accepted"), accepted)] {
         if !parts.is_empty() {
-            lines.push(words.say(key, &Values::default().text("list", Vec::from_iter(parts).join(", "))));
+            lines.push(words.say_text(key, "list", &Vec::from_iter(parts).join(", ")));
         }
     }
     lines.iter().map(|line| visible(line).into_owned()).collect()

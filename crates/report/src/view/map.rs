@@ -5,20 +5,20 @@
 
 use crate::view::accounts::sum_counts;
 use saylau_tally::count::{Account, ContestSums, Count};
-use saylau_tally::election::{Contest, Role};
+use saylau_tally::election::{Contest, Region, Role};
 use saylau_tally::outcome::{Comparison, Determination, Outcome};
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
+use crate::format::WordsExt;
 use crate::view::contest::{self, ballot_order};
 use crate::view::near_threshold::NearThreshold;
 use crate::view::palette::Palette;
 use crate::view::regions::{base, base_is_all_ballots};
-use crate::view::standing;
 use crate::view::tiles::{self, Tile};
-use saylau_i18n::numbers;
+use crate::view::{lookup, standing};
 use saylau_i18n::wording::Names;
-use saylau_i18n::{Words, tr};
+use saylau_i18n::{Words, numbers, tr};
 use saylau_record::record::Record;
 
 /// The map of a contest, with all its display modes.
@@ -119,7 +119,7 @@ impl Mode {
         let (start, width) = scale(percents.clone().min()?, percents.max()?);
         let class = |part: u64, whole: u64| ((percent(part, whole) - start) / width).min(CLASSES - 1) + 1;
         let tiles = regions.zip(places).zip(&parts).map(|((region, place), part)| {
-            let empty = empty_tile(*place, &region.id, region.name.get(words.language()).to_owned(), words);
+            let empty = empty_tile(*place, region, words);
             match part {
                 Some((part, whole)) => TileView {
                     class: format!("q{}", class(*part, *whole)),
@@ -156,7 +156,7 @@ fn vote_modes(
             Some((*count.votes.get(index)?, base(count, all)?))
         }
     };
-    let place = |id: &Id| constituency.options.iter().position(|option| option.id == *id);
+    let place = |id: &Id| lookup::option_index(constituency, id);
     let yes = constituency.options.iter().position(|option| option.role == Role::Yes);
     let near = NearThreshold::find(only).filter(|_| yes.is_none()).and_then(|near| place(&near.option));
     let first = yes.or_else(|| place(standing::leaders(constituency, nation).first()?.0));
@@ -169,8 +169,7 @@ fn vote_modes(
         .filter_map(|index| Mode::from_shares(record, places, option_name(index), &share(*index), bar, words));
     let mut modes: Vec<Mode> = modes.collect();
     let tiles = record.election.regions.iter().zip(places).map(|(region, place)| {
-        let name = region.name.get(words.language()).to_owned();
-        let empty = empty_tile(*place, &region.id, name, words);
+        let empty = empty_tile(*place, region, words);
         let Some(count) = regions.get(&region.id) else { return (None, empty) };
         let order = ballot_order(constituency, count);
         let most = order.iter().map(|index| count.votes[*index]).max().unwrap_or(0);
@@ -209,7 +208,7 @@ fn reporting_progress(record: &Record, contest: &Contest, sums: &ContestSums, re
     }
     let missing = expected.missing.iter().filter(|station| station.region.as_ref() == Some(region)).count();
     let counted = region_accounts(sums, region).stations;
-    Some((counted, counted.checked_add(u64::try_from(missing).ok()?)?))
+    Some((counted, counted.checked_add(missing as u64)?))
 }
 
 fn percent(part: u64, whole: u64) -> u64 {
@@ -217,12 +216,12 @@ fn percent(part: u64, whole: u64) -> u64 {
     u64::try_from(percent).unwrap_or(MAX_PERCENT).min(MAX_PERCENT)
 }
 
-fn empty_tile(place: Tile, id: &Id, name: String, words: &Words) -> TileView {
+fn empty_tile(place: Tile, region: &Region, words: &Words) -> TileView {
     TileView {
         column: place.column,
         row: place.row,
-        id: id.to_string(),
-        name,
+        id: region.id.to_string(),
+        name: words.translate(&region.name),
         short: place.short(words.language()),
         class: String::new(),
         value: "–".to_owned(),

@@ -7,9 +7,9 @@ use saylau_tally::election::BallotOption;
 use saylau_tally::mapping::{Column, Layout, Mapping};
 use saylau_tally::text::Id;
 
+use crate::format::WordsExt;
 use crate::view::titles;
-use saylau_i18n::{Values, Words};
-use saylau_i18n::{key, numbers, tr};
+use saylau_i18n::{Words, key, tr};
 use saylau_record::record::Record;
 
 /// The maximum number of mappings on the page. The record has all of them.
@@ -48,11 +48,9 @@ impl MappingsView {
     pub(crate) fn new(record: &Record, words: &Words) -> Self {
         let all = record.mappings.len();
         let shown = record.mappings.iter().enumerate().take(MAX_MAPPINGS);
-        let whole = |number: usize| u64::try_from(number).unwrap_or(u64::MAX);
-        let values = Values::default().number("shown", whole(MAX_MAPPINGS), words).number("all", whole(all), words);
         Self {
-            mappings: shown.map(|(number, mapping)| mapping_view(record, whole(number), mapping, words)).collect(),
-            more: (all > MAX_MAPPINGS).then(|| words.say(key!("mappings-more"), &values)),
+            mappings: shown.map(|(number, mapping)| mapping_view(record, number as u64, mapping, words)).collect(),
+            more: (all > MAX_MAPPINGS).then(|| tr!(words, "mappings-more", shown = MAX_MAPPINGS, all)),
         }
     }
 }
@@ -95,7 +93,7 @@ fn mapping_view(record: &Record, number: u64, mapping: &Mapping, words: &Words) 
         let columns = mapping.accounts.get(&account).map(|columns| join_columns(columns, " + "));
         let read: Vec<String> = columns.into_iter().chain(texts(account.name())).collect();
         if !read.is_empty() {
-            rows.push(row(words.message(&format!("account-{}", account.name())), account.name(), read.join("; ")));
+            rows.push(row(words.account(account), account.name(), read.join("; ")));
         }
     }
     MappingView { files: describe_files(record, number, words), notes: notes(record, mapping, words), rows }
@@ -114,10 +112,7 @@ fn describe_files(record: &Record, number: u64, words: &Words) -> String {
     let named = mapped_sources().take(MAX_FILES).map(|source| source.path.as_str()).collect::<Vec<_>>().join(", ");
     match mapped_sources().count().saturating_sub(MAX_FILES) {
         0 => named,
-        more => {
-            let more = numbers::whole(u64::try_from(more).unwrap_or(u64::MAX), words.language());
-            tr!(words, "mapping-files", named, more)
-        }
+        more => tr!(words, "mapping-files", named, more),
     }
 }
 
@@ -162,7 +157,7 @@ fn describe_column(column: &Column, layout: Layout, words: &Words) -> String {
     let header = column.header.as_deref().map(|header| quote(header, words));
     let position = column.position.map(|position| {
         let key = if layout == Layout::Columns { key!("mapping-row") } else { key!("mapping-column") };
-        words.say(key, &Values::default().number("position", position, words))
+        words.say_number(key, "position", position)
     });
     header.into_iter().chain(position).collect::<Vec<_>>().join(", ")
 }

@@ -9,7 +9,9 @@ use saylau_tally::law::Margin;
 use saylau_tally::outcome::{Determination, ListSeats, Outcome, QuestionKind};
 use saylau_tally::text::Id;
 
+use crate::view::contest::vote_comparisons;
 use crate::view::list_results::ListResults;
+use crate::view::lookup;
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Values, Words, key, tr};
 
@@ -57,31 +59,26 @@ pub(crate) fn describe_closest(
     names: &Names,
     words: &Words,
 ) -> (Option<u64>, String) {
-    let votes = |votes: &[u64], option: &Id| {
-        let place = constituency.options.iter().position(|entry| entry.id == *option)?;
-        votes.get(place).copied()
-    };
+    let votes = |option| count.votes.get(lookup::option_index(constituency, option)?).copied();
     let lead = match &margin.change {
         Change::Place { from, to } => {
             let several = matches!(&determination.outcome, Outcome::Elected { elected } if elected.len() > 1);
-            let ahead = votes(&count.votes, from).zip(votes(&count.votes, to));
+            let ahead = votes(from).zip(votes(to));
             let ahead = ahead.and_then(|(from, to)| from.checked_sub(to));
             ahead.map(|votes| {
                 (votes, Lead { first: from, second: to, votes, last_seat: several }.describe(names, words))
             })
         }
-        Change::BelowBar { option } | Change::OverBar { option } => votes(&count.votes, option)
-            .and_then(|votes| distance_to_threshold(determination, option, votes))
-            .map(|(met, votes)| {
+        Change::BelowBar { option } | Change::OverBar { option } => {
+            votes(option).and_then(|votes| distance_to_threshold(determination, option, votes)).map(|(met, votes)| {
                 let values = Values::default().text("option", names.option(option)).number("votes", votes, words);
                 (votes, words.say(if met { key!("close-over-bar") } else { key!("close-below-bar") }, &values))
-            }),
+            })
+        }
         Change::Seat { .. } | Change::Regions | Change::Quorum | Change::Nobody => None,
     };
-    let then = Values::default()
-        .number("ballots", margin.ballots, words)
-        .text("change", describe_alternative(&determination.outcome, margin, names, words));
-    let then = words.say(key!("close-would"), &then);
+    let change = describe_alternative(&determination.outcome, margin, names, words);
+    let then = tr!(words, "close-would", ballots = margin.ballots, change);
     match lead {
         Some((votes, lead)) => (Some(votes), tr!(words, "close-line", lead, then)),
         None => (None, tr!(words, "sentence", text = then)),
@@ -90,12 +87,10 @@ pub(crate) fn describe_closest(
 
 /// Returns whether `votes` reach the threshold, and their distance from the number required.
 fn distance_to_threshold(determination: &Determination, option: &Id, votes: u64) -> Option<(bool, u64)> {
-    let is_vote_step = |key: &str| ["list-", "majority-", "question-"].iter().any(|prefix| key.starts_with(prefix));
-    let compared = determination.steps.iter().filter(|step| is_vote_step(&step.key)).filter_map(|step| step.comparison);
     let comparison = ListResults::new(determination)
         .list_threshold(option)
         .into_iter()
-        .chain(compared)
+        .chain(vote_comparisons(determination))
         .find(|comparison| comparison.part == votes)?;
     Some((comparison.met, votes.abs_diff(comparison.bar.least(comparison.whole)?)))
 }
@@ -118,9 +113,7 @@ fn describe_alternative(before: &Outcome, margin: &Margin, names: &Names, words:
         Outcome::Seats { seats, .. } => {
             let moved = if let Outcome::Seats { seats: were, .. } = before { moved_seat(were, seats) } else { None };
             match moved {
-                Some((from, to)) => {
-                    tr!(words, "would-move-seat", from = names.option(from), to = names.option(to))
-                }
+                Some((from, to)) => tr!(words, "would-move-seat", from = names.option(from), to = names.option(to)),
                 None => tr!(words, "would-seats", list = wording::seats(seats, names)),
             }
         }

@@ -24,6 +24,7 @@ pub(crate) mod law;
 pub(crate) mod list_results;
 pub(crate) mod list_totals;
 pub(crate) mod live_count;
+pub(crate) mod lookup;
 pub(crate) mod lower_commissions;
 pub(crate) mod map;
 pub(crate) mod mappings;

@@ -7,7 +7,7 @@ use saylau_tally::outcome::Comparison;
 
 use crate::view::closeness::MarginView;
 use crate::view::list_results::ListResults;
-use crate::view::{quorum, titles};
+use crate::view::{lookup, quorum, titles};
 
 /// The gap that always counts as near, since one per cent of a small electorate is less than one voter.
 const ALWAYS_NEAR: u64 = 3;
@@ -18,7 +18,7 @@ pub(crate) fn near_misses(record: &Record, margins: &[MarginView], limit: usize,
         let gap = comparison.part.abs_diff(comparison.bar.least(comparison.whole).filter(|least| *least > 0)?);
         (gap <= ALWAYS_NEAR.max(comparison.whole / 100)).then_some((comparison.met, gap))
     };
-    let has_several = record.results.iter().flat_map(|result| &result.determinations).nth(1).is_some();
+    let has_several = lookup::has_several_outcomes(record);
     let mut found = Vec::new();
     for (contest, result) in record.election.contests.iter().zip(&record.results) {
         for (paper, determination) in contest.constituencies.iter().zip(&result.determinations) {

@@ -1,10 +1,11 @@
 //! The sentences at the top of a result that name its annulments, withdrawals and corrections.
 
-use saylau_i18n::{Values, Words, key};
+use saylau_i18n::{Words, key};
 use saylau_record::record::Record;
 use saylau_tally::election::{Constituency, Contest, Role, Round};
 use saylau_tally::text::{Id, visible};
 
+use crate::format::WordsExt;
 use crate::view::annulments::{self, first_names};
 use crate::view::{rounds, titles};
 
@@ -33,7 +34,7 @@ pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
         (key!("notice-corrected"), first_names(corrected)),
     ];
     let lists = lists.into_iter().filter(|(_, list)| !list.is_empty());
-    let lines = lists.map(|(key, list)| words.say(key, &Values::default().text("list", visible(&list))));
+    let lines = lists.map(|(key, list)| words.say_text(key, "list", &visible(&list)));
     annulments::lines(record, words).into_iter().chain(lines).collect()
 }
 

@@ -8,7 +8,7 @@ use saylau_tally::election::{Contest, Election};
 use saylau_tally::expected::Expected;
 use saylau_tally::text::{Id, visible};
 
-use crate::view::titles;
+use crate::view::{contest, titles};
 
 /// The most places that a sentence names.
 const MAX_NAMED: usize = 6;
@@ -44,10 +44,7 @@ fn describe(
     let awaited: BTreeSet<&Id> = contest.awaited_stations().map(|station| &station.station).collect();
     let missing = expected.iter().flat_map(|expected| &expected.missing);
     let positions: BTreeMap<&Id, usize> = contest.constituencies.iter().map(|paper| &paper.id).zip(0..).collect();
-    let region_name = |id: &Id| {
-        let region = election.regions.iter().find(|region| region.id == *id);
-        visible(region.map_or(id.as_str(), |region| region.name.get(words.language()))).into_owned()
-    };
+    let region_name = |id| visible(&contest::region_name(election, id, words)).into_owned();
     let is_divided = contest.constituencies.len() > 1;
     // The name of each place, whether any of it is counted, and how many of its stations are missing.
     let mut places: BTreeMap<(usize, String), (bool, u64)> = BTreeMap::new();
@@ -101,7 +98,7 @@ fn describe(
 
 fn sentence(key: &str, mut names: Vec<String>, words: &Words) -> String {
     if names.len() > MAX_NAMED {
-        let more = names.split_off(MAX_NAMED - 1).len() as u64;
+        let more = names.split_off(MAX_NAMED - 1).len();
         names.push(tr!(words, "outstanding-more", more));
     }
     words.say(key, &Values::default().names("places", names, words))

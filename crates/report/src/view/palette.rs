@@ -14,6 +14,7 @@ use saylau_tally::election::{BallotOption, Constituency, Contest, Role};
 use saylau_tally::text::Id;
 
 use crate::view::contest::ballot_order;
+use crate::view::lookup;
 
 /// The number of colours in `report.css`, excluding the neutral one. Further colours are generated.
 const PREDEFINED: usize = 12;
@@ -69,7 +70,7 @@ impl<'r> Palette<'r> {
     /// Returns the colour of each option on a ballot paper. In a runoff, candidates keep their first-round colour.
     pub(crate) fn paper(&self, contest: &Contest, paper: &'r Constituency, count: &Count) -> BTreeMap<&'r Id, usize> {
         let first = contest.first_round().and_then(|first| {
-            let first_paper = self.record.election.contest(first)?.constituency(&paper.id)?;
+            let first_paper = lookup::paper(&self.record.election, first, &paper.id)?;
             Some((first_paper, self.record.count_of(first, &paper.id)?))
         });
         let colours = |(paper, count): (&'r Constituency, &Count)| {

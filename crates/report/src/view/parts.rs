@@ -1,12 +1,13 @@
 //! The summary table: a row for each lower commission, and the total.
 
-use saylau_i18n::{Words, numbers, tr};
+use saylau_i18n::{Words, tr};
 use saylau_record::places::are_stations;
 use saylau_record::record::Record;
 use saylau_tally::count::{Account, Count};
 use saylau_tally::election::{Constituency, Contest};
 use saylau_tally::text::visible;
 
+use crate::format::WordsExt;
 use crate::view::abstentions::Abstentions;
 use crate::view::{accounts, assumptions, titles};
 
@@ -50,14 +51,13 @@ impl PartsTable {
                 .into_iter()
                 .chain(accounts)
                 .chain(count.votes.iter().copied().map(Some));
-            let cells =
-                figures.map(|figure| figure.map_or("–".to_owned(), |sum| numbers::whole(sum, words.language())));
+            let cells = figures.map(|figure| figure.map_or("–".to_owned(), |sum| words.whole(sum)));
             [name].into_iter().chain(cells).collect()
         };
         let mut head = vec![tr!(words, "parts-commission")];
         head.extend(has_stations.then(|| tr!(words, "column-stations")));
         head.extend(lines.iter().map(|line| line.name.clone()));
-        head.extend(paper.options.iter().map(|option| option.name.get(words.language()).to_owned()));
+        head.extend(paper.options.iter().map(|option| words.translate(&option.name)));
         let election = &record.election;
         let place = titles::papers(election).nth(1).map(|_| titles::place(election, contest, &paper.id, words));
         Some(Self { place, head, rows: counts.into_iter().map(row).collect() })

@@ -3,13 +3,13 @@
 use saylau_tally::election::Role;
 use saylau_tally::text::Id;
 
+use crate::format::WordsExt;
 use crate::view::contest::{self, ballot_order};
 use crate::view::list_results::ListResults;
 use crate::view::palette::Palette;
 use crate::view::titles;
-use saylau_i18n::Words;
 use saylau_i18n::wording::Names;
-use saylau_i18n::{numbers, tr};
+use saylau_i18n::{Words, numbers, tr};
 use saylau_record::previous::{Previous, PreviousContest};
 use saylau_record::record::Record;
 
@@ -50,7 +50,7 @@ impl PreviousView {
             .iter()
             .filter_map(|then| compare_contest(record, palette, previous, then, words))
             .collect();
-        let date = numbers::date(previous.date, words.language());
+        let date = words.date(previous.date);
         let title = format!("{}, {date}", previous.title.get(words.language()));
         (!contests.is_empty()).then_some(Self { title, contests })
     }
@@ -80,9 +80,7 @@ fn compare_contest(
         let share = |votes: u64, seats: Option<u64>, base: u64| {
             let share = contest::format_share(votes, base, contest::threshold(determination), words);
             match seats {
-                Some(seats) => {
-                    format!("{share}, {}", tr!(words, "text-seats", seats))
-                }
+                Some(seats) => format!("{share}, {}", tr!(words, "text-seats", seats)),
                 None => share,
             }
         };

@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
+use crate::format::WordsExt;
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Values, Words, key, numbers, tr};
 use saylau_record::record::Record;
@@ -160,7 +161,7 @@ impl RoundFormatter<'_> {
     /// Formats votes. Whole numbers have no decimals, and all others have the method's full precision.
     fn votes(&self, units: u64) -> String {
         let language = self.words.language();
-        let whole = numbers::whole(units / self.method.one(), language);
+        let whole = self.words.whole(units / self.method.one());
         match self.method.votes(units).to_string().split_once('.') {
             Some((_, decimals)) if !units.is_multiple_of(self.method.one()) => {
                 format!("{whole}{}{decimals}", if language == Language::English { '.' } else { ',' })
@@ -196,10 +197,8 @@ impl RoundFormatter<'_> {
         let led = self.names.option_values(&leaders).text("votes", self.votes(most));
         let led = words.say(key!("ranked-led"), &led);
         let Outcome::Elected { elected } = &self.determination.outcome else { return led };
-        let in_round = |id: &Id| {
-            let values = Values::default().text("option", self.names.option(id));
-            words.say(key!("ranked-in-round"), &values.number("round", self.final_round(id).0 as u64 + 1, words))
-        };
+        let in_round =
+            |id: &Id| tr!(words, "ranked-in-round", option = self.names.option(id), round = self.final_round(id).0 + 1);
         elected.iter().map(in_round).chain([led]).collect::<Vec<_>>().join(" ")
     }
 
@@ -233,7 +232,7 @@ impl RoundFormatter<'_> {
             let name = words.message(&format!("ranked-inactive-{}", reason.name()));
             rows.push(row(name, None, true, &|round| Some(round.inactive.get(reason).copied().unwrap_or(0))));
         }
-        let head = (1..=rounds.len() as u64).map(|number| tr!(words, "ranked-round", round = number));
+        let head = (1..=rounds.len()).map(|number| tr!(words, "ranked-round", round = number));
         Table { head: head.collect(), rows }
     }
 

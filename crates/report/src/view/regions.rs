@@ -6,13 +6,13 @@ use saylau_tally::outcome::Determination;
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
+use crate::format::WordsExt;
 use crate::view::contest::{format_share, region_name, threshold};
-use saylau_i18n::Words;
-use saylau_i18n::{numbers, tr};
+use saylau_i18n::{Words, numbers, tr};
 use saylau_record::record::Record;
 
 /// The maximum number of option columns that fit on a sheet. `results.csv` has all options.
-const MAX_COLUMNS: u64 = 10;
+const MAX_COLUMNS: usize = 10;
 
 /// Votes by region.
 pub(crate) struct RegionTable {
@@ -61,7 +61,7 @@ impl RegionTable {
         let nation = sums.constituencies.get(&constituency.id)?;
         let mut order: Vec<usize> = (0..constituency.options.len()).collect();
         order.compact_sort_by(|a, b| nation.votes[*b].cmp(&nation.votes[*a]));
-        order.truncate(usize::try_from(MAX_COLUMNS).unwrap_or(usize::MAX));
+        order.truncate(MAX_COLUMNS);
         let named = record.election.regions.iter().map(|region| &region.id).filter(|id| regions.contains_key(*id));
         let unnamed = regions.keys().filter(|id| record.election.regions.iter().all(|region| &region.id != *id));
         let (all_ballots, bar) = (base_is_all_ballots(determination), threshold(determination));
@@ -72,7 +72,7 @@ impl RegionTable {
             let cell = |index: &usize| {
                 let number = count.votes[*index];
                 RegionCell {
-                    votes: numbers::whole(number, words.language()),
+                    votes: words.whole(number),
                     share: format_share(number, base, bar, words),
                     leads: number == most && most > 0,
                 }
@@ -81,7 +81,7 @@ impl RegionTable {
                 id: id.to_string(),
                 name: region_name(&record.election, id, words),
                 stations_number: count.stations,
-                stations: numbers::whole(count.stations, words.language()),
+                stations: words.whole(count.stations),
                 turnout: turnout(count, words).unwrap_or_default(),
                 cells: order.iter().map(cell).collect(),
             }

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use saylau_i18n::wording::{Names, capitalize};
-use saylau_i18n::{Values, Words, key, numbers, tr};
+use saylau_i18n::{Words, tr};
 use saylau_record::record::Record;
 use saylau_record::replaced;
 use saylau_tally::correction::Corrected;
@@ -11,6 +11,7 @@ use saylau_tally::replacement::{Figures, NewProtocol, Totals};
 use saylau_tally::text::{Id, visible};
 
 use crate::view::corrections::{TotalRow, figure_name, format_value, place_name};
+use crate::view::lookup;
 
 /// The differences from the replaced result, other than corrections and outcomes.
 pub(crate) struct ReplacementView {
@@ -78,13 +79,9 @@ impl ProtocolView {
         if record.election.contests.len() > 1 {
             heading = format!("{heading} ({})", place_name(&record.election, contest, constituency, words));
         }
-        let receipt = Values::default()
-            .text("author", visible(author))
-            .text("date", numbers::date(*date, words.language()))
-            .text("reason", visible(reason));
         Self {
             heading,
-            receipt: words.say(key!("new-protocol-receipt"), &receipt),
+            receipt: tr!(words, "new-protocol-receipt", author = visible(author), date, reason = visible(reason)),
             lines: figures.into_iter().flatten().map(line).collect(),
             has_old: old.is_some(),
         }
@@ -122,7 +119,7 @@ fn list_figures<'f>(
     all: impl Iterator<Item = &'f Figures>,
 ) -> Vec<Corrected> {
     let accounts: BTreeSet<_> = all.flat_map(|figures| figures.accounts.keys().copied()).collect();
-    let ballot = record.election.contest(contest).and_then(|contest| contest.constituency(constituency));
+    let ballot = lookup::paper(&record.election, contest, constituency);
     let options = ballot.into_iter().flat_map(|ballot| &ballot.options);
     let options = options.map(|option| Corrected::Option(option.id.clone()));
     accounts.into_iter().map(Corrected::Account).chain(options).collect()

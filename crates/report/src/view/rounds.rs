@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use jiff::civil::Date;
-use saylau_i18n::{Words, numbers, tr};
+use saylau_i18n::{Words, tr};
 use saylau_record::record::Record;
 use saylau_tally::election::{Contest, ContestKind, Election, Round};
 use saylau_tally::finding::Code;
@@ -11,6 +11,7 @@ use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Determination, Value};
 use saylau_tally::text::Id;
 
+use crate::format::WordsExt;
 use crate::view::titles::is_majilis;
 
 /// Returns the first round of a contest, which may be the contest itself.
@@ -44,9 +45,7 @@ pub(crate) fn counted_runoff<'r>(record: &'r Record, first: &Contest, constituen
 
 /// Returns the date of a runoff, if it is stated.
 pub(crate) fn runoff_date(record: &Record, second: &Contest) -> Option<Date> {
-    let mut findings = record.findings.listed.iter().map(|listed| &listed.finding);
-    let stated = findings
-        .find(|finding| finding.code == Code::SecondRoundDay && finding.contest.as_ref() == Some(&second.id))?;
+    let stated = record.listed(Code::SecondRoundDay).find(|finding| finding.contest.as_ref() == Some(&second.id))?;
     if let Value::Date(day) = stated.values.get("date")? { Some(*day) } else { None }
 }
 
@@ -58,18 +57,15 @@ pub(crate) fn format_round_date(record: &Record, contest: &Contest, words: &Word
             .map(|_| record.election.date),
         Round::Second { .. } => runoff_date(record, contest),
     };
-    day.map(|day| numbers::date(day, words.language()))
+    day.map(|day| words.date(day))
 }
 
 /// Formats the date of an election, and that of its last runoff if it differs.
 pub(crate) fn format_dates(record: &Record, words: &Words) -> String {
-    let first = numbers::date(record.election.date, words.language());
+    let first = words.date(record.election.date);
     let seconds = record.election.contests.iter().filter(|contest| contest.round != Round::First);
     match seconds.filter_map(|second| runoff_date(record, second)).max().filter(|day| *day != record.election.date) {
-        Some(second) => {
-            let second = numbers::date(second, words.language());
-            tr!(words, "list-and", first, last = second)
-        }
+        Some(last) => tr!(words, "list-and", first, last),
         None => first,
     }
 }

@@ -4,9 +4,9 @@ use saylau_tally::election::Contest;
 use saylau_tally::finding::Severity;
 
 use crate::view::commission_decisions::OmittedStations;
-use crate::view::{contest, titles};
+use crate::view::{contest, lookup, titles};
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, key, tr};
+use saylau_i18n::{Words, tr};
 use saylau_record::record::Record;
 use saylau_record::state::{Progress, State};
 
@@ -14,28 +14,21 @@ use saylau_record::state::{Progress, State};
 pub(crate) fn label(record: &Record, state: &State, words: &Words) -> String {
     match state {
         State::Counting(progress) => self::progress(*progress, words),
-        State::OtherEdition { edition } => other_edition_label(edition, words),
+        State::OtherEdition { edition } => tr!(words, "state-other-edition", name = edition),
         State::Open => tr!(words, "state-open"),
-        State::Certified { signed, members } => {
-            tr!(words, "state-certified", signed, members)
-        }
+        State::Certified { signed, members } => tr!(words, "state-certified", signed, members),
         State::OwnRule | State::Counted if record.provisional => tr!(words, "state-provisional"),
         State::OwnRule if record.commission.is_none() => tr!(words, "state-unofficial"),
         State::OwnRule | State::Counted => tr!(words, "state-counted"),
     }
 }
 
-/// Returns the label of a result that is decided under an edition of the law that was not in force.
-pub(crate) fn other_edition_label(edition: &str, words: &Words) -> String {
-    tr!(words, "state-other-edition", name = edition)
-}
-
 /// Describes how many stations have reported.
 pub(crate) fn progress(progress: Progress, words: &Words) -> String {
-    let values = Values::default().number("counted", progress.counted, words);
+    let counted = progress.counted;
     match progress.stations {
-        Some(stations) => words.say(key!("state-counting"), &values.number("stations", stations, words)),
-        None => words.say(key!("state-counting-unknown"), &values),
+        Some(stations) => tr!(words, "state-counting", counted, stations),
+        None => tr!(words, "state-counting-unknown", counted),
     }
 }
 
@@ -74,12 +67,8 @@ pub(crate) fn reasons(record: &Record, words: &Words) -> Vec<String> {
     if open > 0 {
         reasons.push(tr!(words, "reason-findings", findings = open));
     }
-    for result in &record.results {
-        let Some(contest) = record.election.contest(&result.contest) else { continue };
-        let counted = |determination: &&saylau_tally::outcome::Determination| {
-            contest::is_open(determination) && record.progress_in(&contest.id, &determination.constituency).is_none()
-        };
-        for determination in result.determinations.iter().filter(counted) {
+    for (contest, result) in lookup::results(record) {
+        for determination in lookup::fully_counted(record, result).filter(|entry| contest::is_open(entry)) {
             let names = Names::new(&record.election, &contest.id, &determination.constituency, words);
             let place = titles::place(&record.election, contest, &determination.constituency, words);
             reasons.push(format!("{place}: {}", wording::outcome(determination, &names, words)));

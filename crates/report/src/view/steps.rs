@@ -2,8 +2,9 @@
 
 use saylau_tally::outcome::{Step, Value};
 
+use crate::format::WordsExt;
 use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, citation, key, tr};
+use saylau_i18n::{Words, citation, key, tr};
 
 /// A single step or a table of similar steps.
 pub(crate) enum Block {
@@ -108,14 +109,10 @@ pub(crate) fn blocks(steps: &[Step], names: &Names, words: &Words) -> Vec<Block>
             }
             StepGroup::Quotas if run.len() > 1 => Block::Quotas(quotas(run, names, words)),
             StepGroup::Averages if run.len() > 1 => Block::Averages(averages(run, names, words)),
-            _ => Block::Sentence(sentence(first, names, words)),
+            _ => Block::Sentence(Sentence::new(first, wording::step(first, names, words), words)),
         })
     })
     .collect()
-}
-
-fn sentence(step: &Step, names: &Names, words: &Words) -> Sentence {
-    Sentence::new(step, wording::step(step, names, words), words)
 }
 
 impl Sentence {
@@ -140,7 +137,7 @@ impl Table<ComparisonRow> {
 fn comparisons(run: &[Step], names: &Names, words: &Words) -> Table<ComparisonRow> {
     let rows = run.iter().filter_map(|step| {
         let comparison = step.comparison.as_ref()?;
-        let value = |name: &str| format_value(step, name, names, words);
+        let value = |name| wording::values(step, names, words).take(name);
         let verdict = match (step.values.contains_key("region"), comparison.met) {
             (true, true) => key!("column-majority"),
             (true, false) => key!("column-no-majority"),
@@ -159,7 +156,7 @@ fn comparisons(run: &[Step], names: &Names, words: &Words) -> Table<ComparisonRo
     let list_caption = if run[0].key.starts_with("nation-") { key!("caption-nation-bar") } else { key!("caption-bar") };
     let (of, caption) =
         if regions { (key!("column-region"), key!("caption-regions")) } else { (key!("column-list"), list_caption) };
-    let caption = bar.map_or_default(|bar| words.say(caption, &Values::default().text("bar", bar)));
+    let caption = bar.map_or_default(|bar| words.say_text(caption, "bar", &bar));
     Table { citation: format_citation(run, words), of, caption, rows: rows.collect() }
 }
 
@@ -169,7 +166,7 @@ fn quotas(run: &[Step], names: &Names, words: &Words) -> Table<QuotaRow> {
     };
     let lists = run.iter().filter(|step| step.key == "integer-seats");
     let rows = lists.map(|step| {
-        let value = |name: &str| format_value(step, name, names, words);
+        let value = |name| wording::values(step, names, words).take(name);
         QuotaRow {
             name: value("list"),
             votes: value("votes"),
@@ -188,7 +185,7 @@ fn quotas(run: &[Step], names: &Names, words: &Words) -> Table<QuotaRow> {
 
 fn averages(run: &[Step], names: &Names, words: &Words) -> Table<AverageRow> {
     let rows = run.iter().map(|step| {
-        let value = |name: &str| format_value(step, name, names, words);
+        let value = |name| wording::values(step, names, words).take(name);
         AverageRow {
             name: value("list"),
             votes: value("votes"),
@@ -207,8 +204,4 @@ fn averages(run: &[Step], names: &Names, words: &Words) -> Table<AverageRow> {
 
 fn format_citation(run: &[Step], words: &Words) -> String {
     run.first().map_or_default(|step| citation::format(&step.citation, words))
-}
-
-fn format_value(step: &Step, name: &str, names: &Names, words: &Words) -> String {
-    wording::values(step, names, words).take(name)
 }

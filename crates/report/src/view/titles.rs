@@ -10,6 +10,7 @@ use saylau_tally::law::Edition;
 use saylau_tally::outcome::Determination;
 use saylau_tally::text::{Id, Language, Text};
 
+use crate::format::WordsExt;
 use crate::view::rounds;
 
 fn is_placeholder(title: &Text, id: &Id) -> bool {
@@ -27,7 +28,7 @@ pub(crate) fn election(election: &Election, words: &Words) -> String {
     let kinds = || election.contests.iter().map(|contest| kind_key(election, contest));
     let first = kinds().next().flatten().filter(|_| is_placeholder(&election.title, &election.id));
     match first.filter(|_| kinds().all(|key| key.is_some())) {
-        None => election.title.get(words.language()).to_owned(),
+        None => words.translate(&election.title),
         Some(first) if kinds().all(|key| key == Some(first)) => words.message(first),
         Some(_) if election.contests.iter().all(is_majilis) => tr!(words, "kind-majilis"),
         Some(_) => tr!(words, "kind-several"),
@@ -46,7 +47,7 @@ pub(crate) fn has_title(contest: &Contest) -> bool {
 /// Returns the title of a contest. The identifier is used only if nothing else distinguishes the contests, as when they
 /// are named by cells in a file.
 pub(crate) fn contest(election: &Election, contest: &Contest, words: &Words) -> String {
-    let stored_title = || contest.title.get(words.language()).to_owned();
+    let stored_title = || words.translate(&contest.title);
     if has_title(contest) {
         return stored_title();
     }
@@ -64,7 +65,7 @@ pub(crate) fn contest(election: &Election, contest: &Contest, words: &Words) -> 
     let key = kind_key(election, first).filter(|_| !has_title(first));
     let name = match key.filter(|key| others.all(|other| kind_key(election, other) != Some(key))) {
         Some(key) => words.message(key),
-        None => first.title.get(words.language()).to_owned(),
+        None => words.translate(&first.title),
     };
     round.map_or(name.clone(), |round| format!("{name}, {round}"))
 }

@@ -19,6 +19,7 @@ use saylau_tally::outcome::{Outcome, RankedRound};
 use saylau_tally::text::{Id, Language};
 
 use crate::export::Source;
+use crate::format::render_error;
 use crate::view::rounds::{is_unopposed, runoff_date};
 use saylau_record::error::Error;
 use saylau_record::record::Record;
@@ -102,8 +103,7 @@ pub(super) fn write(source: &Source) -> Result<Option<Vec<u8>>, Error> {
             ballot_counts: ballot_counts(&units, &papers),
         }],
     };
-    let mut bytes =
-        serde_json::to_vec(&report).map_err(|error| Error::Document { file: FILE, reason: error.to_string() })?;
+    let mut bytes = serde_json::to_vec(&report).map_err(render_error(FILE))?;
     bytes.push(b'\n');
     Ok(Some(bytes))
 }
