@@ -232,3 +232,12 @@ fn headline_covers_all_contests() {
         "{text}"
     );
 }
+
+#[test]
+fn page_description_has_one_full_stop_between_sentences() {
+    let documents = documents(&majilis_2004());
+    let page = std::str::from_utf8(documents.file("report.html").unwrap()).unwrap();
+    let (_, rest) = page.split_once(r#"<meta name="description" content=""#).unwrap();
+    let (description, _) = rest.split_once('"').unwrap();
+    assert!(description.matches(". ").count() >= 2 && !description.contains(".."), "{description}");
+}

@@ -219,19 +219,21 @@ pub(crate) fn render_report(record: &Record, stations: Stations, signed: &[Id], 
         let headline = Headline::new(record, chamber.as_ref(), &words);
         if language == Language::English {
             let title = titles::election(&record.election, &words);
-            shared = (
-                format!("{} {title}", headline.first),
-                [title.as_str()]
-                    .into_iter()
-                    .chain(headline.stand.iter().map(String::as_str))
-                    .collect::<Vec<_>>()
-                    .join(". "),
-            );
+            shared = (format!("{} {title}", headline.first), join_sentences(title, &headline.stand));
         }
         parts.push(render_part(record, (signed, alone), (&headline, chamber), stations.number, &words, &sha256)?);
     }
     let head = PageHead { title: &shared.0, description: &shared.1, custom_style: Palette::new(record).css() };
     render_page(&head, |words| banner(record, words), parts, EmbeddedData::Stations(stations))
+}
+
+/// Appends `sentences` to `text`, separating them with a full stop only where one is missing.
+fn join_sentences(mut text: String, sentences: &[String]) -> String {
+    for sentence in sentences {
+        text += if text.ends_with(['.', '?', '!']) { " " } else { ". " };
+        text += sentence;
+    }
+    text
 }
 
 /// The title and description for link previews, and the style sheet with party colours.
