@@ -71,23 +71,23 @@ fn read_table(
         (None, Some(region), None) => (Area::Region, region, None),
         (None, None, Some(constituency)) => (Area::Constituency, constituency, None),
         _ => {
-            return Err(file.error_at(table.span(), msg!("annulment-needs-place")));
+            return Err(file.invalid(table, msg!("annulment-needs-place")));
         }
     };
     let kind = &election.contests[contest].kind;
     if *kind == ContestKind::Senate && area != Area::Constituency {
-        let error = file.error_at(place.span(), msg!("senate-annulled-whole"));
+        let error = file.invalid(place, msg!("senate-annulled-whole"));
         return Err(error.help(msg!("hint-annul-constituency")));
     }
     let runoff_date = format.contest[contest].get_ref().date.as_ref();
     let (voting_day, date) = (runoff_date.map_or(Ok(election.date), |day| file.date(day))?, file.date(&raw.date)?);
     if date < voting_day {
-        let error = file.error_at(raw.date.span(), msg!("annulment-before-vote", voting_day));
+        let error = file.invalid(&raw.date, msg!("annulment-before-vote", voting_day));
         return Err(error.help(msg!("hint-correct-date")));
     }
     let repeat_date = raw.repeat_date.as_ref().map(|day| file.date(day)).transpose()?;
     if let Some(day) = raw.repeat_date.as_ref().filter(|_| repeat_date < Some(date)) {
-        let error = file.error_at(day.span(), msg!("repeat-before-annulment", date));
+        let error = file.invalid(day, msg!("repeat-before-annulment", date));
         return Err(error.help(msg!("hint-correct-date")));
     }
     let annulment = Annulment {
@@ -126,5 +126,5 @@ fn votes_again(
         (Some(false), _) if repeat_date.is_some() => msg!("repeat-date-unneeded"),
         (Some(votes_again), _) => return Ok(votes_again),
     };
-    Err(file.error_at(table.span(), message))
+    Err(file.invalid(table, message))
 }

@@ -35,7 +35,12 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<CommissionFormat>) -> R
     let mut members: Vec<Member> = Vec::new();
     for raw in &format.member {
         let member = member(file, raw)?;
-        check_duplicate_member(file, raw, &member, &members)?;
+        if members.iter().any(|other| other.id == member.id) {
+            return Err(file.invalid(&raw.id, msg!("member-listed-twice", member = member.id)));
+        }
+        if member.role == Role::Chairperson && members.iter().any(|other| other.role == member.role) {
+            return Err(file.invalid(&raw.id, msg!("second-chairperson")));
+        }
         members.push(member);
     }
     let all = members.len() as u64;
@@ -49,7 +54,7 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<CommissionFormat>) -> R
         Some(number) => {
             let message = msg!("must-sign-out-of-range", number = number.get_ref(), all);
             let help = msg!("hint-must-sign-range", majority, all);
-            return Err(file.error_at(number.span(), message).help(help));
+            return Err(file.invalid(number, message).help(help));
         }
     };
     let keys = members.iter().filter(|member| member.key.is_some()).count();
@@ -66,30 +71,14 @@ fn member(file: &ElectionFile, format: &MemberFormat) -> Result<Member, Error> {
     let id = format.id.get_ref();
     if !Member::is_fit(id) {
         let message = msg!("member-id-invalid", id);
-        let help = msg!("hint-member-id");
-        return Err(file.error_at(format.id.span(), message).help(help));
+        return Err(file.invalid(&format.id, message).help(msg!("hint-member-id")));
     }
     Ok(Member {
-        id: Id::new(id.clone()).map_err(|error| file.error_at(format.id.span(), error.to_message()))?,
+        id: Id::new(id.clone()).map_err(|error| file.invalid(&format.id, error.to_message()))?,
         name: file.name(&format.name)?,
         role: format.role,
         key: format.key.as_ref().map(|key| strip_key_comment(key.get_ref())),
     })
-}
-
-fn check_duplicate_member(
-    file: &ElectionFile,
-    format: &MemberFormat,
-    new: &Member,
-    others: &[Member],
-) -> Result<(), Error> {
-    if others.iter().any(|other| other.id == new.id) {
-        return Err(file.error_at(format.id.span(), msg!("member-listed-twice", member = new.id)));
-    }
-    if new.role == Role::Chairperson && others.iter().any(|other| other.role == new.role) {
-        return Err(file.error_at(format.id.span(), msg!("second-chairperson")));
-    }
-    Ok(())
 }
 
 /// A public key from `election.toml`. This crate does not validate keys.

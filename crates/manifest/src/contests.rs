@@ -1,7 +1,9 @@
 //! The `[[contest]]` tables, with their constituencies and ballot papers.
 
+use std::collections::BTreeSet;
+
 use jiff::civil::Date;
-use saylau_i18n::message::{Message, msg};
+use saylau_i18n::message::msg;
 use saylau_tally::count::Account;
 use saylau_tally::election::{
     AnnouncedRegions, BallotOption, Constituency, Contest, ContestKind, DroppedOut, FilledBy, Party, Role, Round,
@@ -26,7 +28,7 @@ pub(super) fn read(
     parties: &[Party],
 ) -> Result<(Vec<Contest>, Vec<ContestSettings>), Error> {
     if format.contest.is_empty() {
-        return Err(file.error_at(format.id.span(), msg!("no-contests")).help(msg!("hint-add-contest")));
+        return Err(file.invalid(&format.id, msg!("no-contests")).help(msg!("hint-add-contest")));
     }
     let mut contests: Vec<Contest> = Vec::new();
     let mut settings = Vec::new();
@@ -63,12 +65,12 @@ fn read_contest(
     }
     if let Some(entitled) = format.entitled.as_ref().filter(|_| constituencies != Constituencies::Nation) {
         return Err(file
-            .error_at(entitled.span(), msg!("voters-per-constituency"))
+            .invalid(entitled, msg!("voters-per-constituency"))
             .help(msg!("hint-entitled-per-constituency")));
     }
     let listed = match constituencies {
         Constituencies::Nation | Constituencies::AsFound if shared.is_empty() && !options_as_found => {
-            return Err(no_options(file, format));
+            return Err(file.invalid(&format.id, msg!("contest-has-no-options")).help(msg!("hint-add-options")));
         }
         Constituencies::Nation => vec![nation(format.entitled.value(), shared.clone())],
         Constituencies::AsFound => Vec::new(),
@@ -123,46 +125,50 @@ pub(super) fn nation(entitled: Option<u64>, options: Vec<BallotOption>) -> Const
 fn options_as_found(file: &ElectionFile, format: &ContestFormat, kind: &ContestKind) -> Result<bool, Error> {
     let Some(as_found) = &format.options else { return Ok(false) };
     if is_question(kind) {
-        return Err(file.error_at(as_found.span(), msg!("yes-answer-unknown")).help(msg!("hint-list-answers")));
+        return Err(file.invalid(as_found, msg!("yes-answer-unknown")).help(msg!("hint-list-answers")));
     }
     match format.constituency.iter().find_map(|constituency| constituency.option.first()) {
         Some(option) => {
-            Err(file.error_at(option.id.span(), msg!("options-listed-and-found")).help(msg!("hint-remove-as-found")))
+            Err(file.invalid(&option.id, msg!("options-listed-and-found")).help(msg!("hint-remove-as-found")))
         }
         None => Ok(true),
     }
 }
 
 fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFormat) -> Result<ContestKind, Error> {
+    let maslikhat = |by| ContestKind::Maslikhat { level: format.level.value(), by };
     let kind = match format.kind.get_ref() {
         Kind::President => ContestKind::President,
         Kind::MajilisList | Kind::KurultaiList => {
-            let is_kurultai = *format.kind.get_ref() == Kind::KurultaiList;
-            match (Edition::has_kurultai(file.date(&election.date)?), is_kurultai) {
-                _ if election.law.edition.is_some() => ContestKind::MajilisList,
-                (true, false) => return Err(wrong_chamber(file, format, KURULTAI, "kurultai-list")),
-                (false, true) => return Err(wrong_chamber(file, format, MAJILIS, "majilis-list")),
-                _ => ContestKind::MajilisList,
+            let has_kurultai = Edition::has_kurultai(file.date(&election.date)?);
+            if election.law.edition.is_none() && has_kurultai != (*format.kind.get_ref() == Kind::KurultaiList) {
+                let (message, kind) = if has_kurultai {
+                    (msg!("kurultai-not-majilis"), "kurultai-list")
+                } else {
+                    (msg!("majilis-not-kurultai"), "majilis-list")
+                };
+                return Err(file.invalid(&format.kind, message).help(msg!("hint-set-kind", kind)));
             }
+            ContestKind::MajilisList
         }
         Kind::Majilis => {
-            let error = file.error_at(format.kind.span(), msg!("majilis-two-contests"));
+            let error = file.invalid(&format.kind, msg!("majilis-two-contests"));
             return Err(error.help(msg!("hint-expected-one-of", known = "majilis-list, majilis-constituency")));
         }
         Kind::MajilisConstituency => ContestKind::MajilisConstituency,
         Kind::Senate => ContestKind::Senate,
         Kind::Akim => ContestKind::Akim,
-        Kind::Maslikhat => maslikhat(format, None),
-        Kind::MaslikhatList => maslikhat(format, Some(FilledBy::Lists)),
-        Kind::MaslikhatConstituency => maslikhat(format, Some(FilledBy::Constituencies)),
-        Kind::MaslikhatByElection => maslikhat(format, Some(FilledBy::ByElection)),
+        Kind::Maslikhat => maslikhat(None),
+        Kind::MaslikhatList => maslikhat(Some(FilledBy::Lists)),
+        Kind::MaslikhatConstituency => maslikhat(Some(FilledBy::Constituencies)),
+        Kind::MaslikhatByElection => maslikhat(Some(FilledBy::ByElection)),
         Kind::Referendum => ContestKind::Referendum {
             amends_constitution: format.amends_constitution.value(),
             announced_regions: announced_regions(file, format)?,
         },
         Kind::Custom => {
             let missing = || {
-                let error = file.error_at(format.kind.span(), msg!("custom-rule-missing"));
+                let error = file.invalid(&format.kind, msg!("custom-rule-missing"));
                 error.help(msg!("hint-add-rule"))
             };
             let each_has_seats =
@@ -171,44 +177,32 @@ fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFor
                 .map(ContestKind::Custom);
         }
     };
-    if let (Some(amends), false) = (&format.amends_constitution, matches!(kind, ContestKind::Referendum { .. })) {
-        return Err(file.error_at(amends.span(), msg!("amendment-needs-referendum")).help(msg!("hint-remove-amends")));
-    }
-    if let (Some(announced), false) = (&format.announced_regions, matches!(kind, ContestKind::Referendum { .. })) {
-        return Err(file
-            .error_at(announced.span(), msg!("regions-need-referendum"))
-            .help(msg!("hint-remove-announced-regions")));
-    }
-    if let (Some(level), false) = (&format.level, matches!(kind, ContestKind::Maslikhat { .. })) {
-        return Err(file.error_at(level.span(), msg!("level-needs-maslikhat")).help(msg!("hint-remove-level")));
-    }
-    match &format.rule {
-        None => Ok(kind),
-        Some(rule) => Err(file.error_at(rule.span(), msg!("rule-set-by-law")).help(msg!("hint-remove-rule"))),
-    }
-}
-
-const KURULTAI: Message = msg!("kurultai-not-majilis");
-const MAJILIS: Message = msg!("majilis-not-kurultai");
-
-/// Returns the error for the party lists of a chamber that is not elected on that date.
-fn wrong_chamber(file: &ElectionFile, format: &ContestFormat, elected: Message, kind: &str) -> Error {
-    file.error_at(format.kind.span(), elected).help(msg!("hint-set-kind", kind))
+    let is_referendum = matches!(kind, ContestKind::Referendum { .. });
+    let (span, message, help) = if !is_referendum && let Some(span) = format.amends_constitution.span() {
+        (span, msg!("amendment-needs-referendum"), msg!("hint-remove-amends"))
+    } else if !is_referendum && let Some(span) = format.announced_regions.span() {
+        (span, msg!("regions-need-referendum"), msg!("hint-remove-announced-regions"))
+    } else if !matches!(kind, ContestKind::Maslikhat { .. })
+        && let Some(span) = format.level.span()
+    {
+        (span, msg!("level-needs-maslikhat"), msg!("hint-remove-level"))
+    } else if let Some(span) = format.rule.span() {
+        (span, msg!("rule-set-by-law"), msg!("hint-remove-rule"))
+    } else {
+        return Ok(kind);
+    };
+    Err(file.error_at(span, message).help(help))
 }
 
 /// Returns the number of votes per voter. Only a custom rule allows several, because no supported law does.
 fn votes_each(file: &ElectionFile, format: &ContestFormat, kind: &ContestKind) -> Result<u64, Error> {
     let Some(votes) = &format.votes_each else { return Ok(1) };
     match (votes.get_ref(), kind) {
-        (0, _) => Err(file.error_at(votes.span(), msg!("votes-each-zero"))),
+        (0, _) => Err(file.invalid(votes, msg!("votes-each-zero"))),
         (1, _) => Ok(1),
         (_, ContestKind::Custom(rule)) if !matches!(rule, CustomRule::Question { .. }) => Ok(*votes.get_ref()),
-        _ => Err(file.error_at(votes.span(), msg!("votes-each-fixed")).help(msg!("hint-remove-votes-each"))),
+        _ => Err(file.invalid(votes, msg!("votes-each-fixed")).help(msg!("hint-remove-votes-each"))),
     }
-}
-
-fn maslikhat(format: &ContestFormat, by: Option<FilledBy>) -> ContestKind {
-    ContestKind::Maslikhat { level: format.level.value(), by }
 }
 
 /// Validates the announced regional outcome of a referendum.
@@ -216,7 +210,7 @@ fn announced_regions(file: &ElectionFile, format: &ContestFormat) -> Result<Opti
     let Some(announced) = &format.announced_regions else { return Ok(None) };
     let AnnouncedRegionsFormat { with_majority, of, source } = announced.get_ref();
     if with_majority.get_ref() > of {
-        return Err(file.error_at(with_majority.span(), msg!("announced-regions-too-many", of)));
+        return Err(file.invalid(with_majority, msg!("announced-regions-too-many", of)));
     }
     let source = file.statement(&msg!("noun-source"), source)?;
     Ok(Some(AnnouncedRegions { with_majority: *with_majority.get_ref(), of: *of, source }))
@@ -238,13 +232,9 @@ fn constituency_source(file: &ElectionFile, format: &ContestFormat) -> Result<Co
             Ok(Constituencies::Nation)
         }
         (None, None) => {
-            Err(file.error_at(format.kind.span(), msg!("constituencies-missing")).help(msg!("hint-add-constituencies")))
+            Err(file.invalid(&format.kind, msg!("constituencies-missing")).help(msg!("hint-add-constituencies")))
         }
     }
-}
-
-fn no_options(file: &ElectionFile, format: &ContestFormat) -> Error {
-    file.error_at(format.id.span(), msg!("contest-has-no-options")).help(msg!("hint-add-options"))
 }
 
 fn read_constituencies(
@@ -254,36 +244,25 @@ fn read_constituencies(
     shared: &[BallotOption],
     (election, parties): (&ElectionFormat, &[Party]),
 ) -> Result<Vec<Constituency>, Error> {
-    let (mut constituencies, mut ids) = (Vec::new(), std::collections::BTreeSet::new());
+    let (mut constituencies, mut ids) = (Vec::new(), BTreeSet::new());
     for format in &contest.constituency {
-        let read = read_constituency(file, format, kind, shared, (election, parties))?;
-        if !ids.insert(read.id.clone()) {
-            return Err(file.error_at(format.id.span(), msg!("constituency-listed-twice", constituency = read.id)));
+        let id = file.id(&format.id)?;
+        let region = format.region.as_ref().map(|region| read_region(file, region, election)).transpose()?;
+        let options =
+            if format.option.is_empty() { shared.to_vec() } else { read_options(file, &format.option, kind, parties)? };
+        check_roles(file, &format.option, kind, &options)?;
+        let name = file.name_or(format.name.as_ref(), &id)?;
+        if !ids.insert(id.clone()) {
+            return Err(file.invalid(&format.id, msg!("constituency-listed-twice", constituency = id)));
         }
-        if read.options.is_empty() && contest.options.is_none() {
-            return Err(file
-                .error_at(format.id.span(), msg!("constituency-has-no-options", constituency = read.id))
-                .help(msg!("hint-add-constituency-options")));
+        if options.is_empty() && contest.options.is_none() {
+            let error = file.invalid(&format.id, msg!("constituency-has-no-options", constituency = id));
+            return Err(error.help(msg!("hint-add-constituency-options")));
         }
-        constituencies.push(read);
+        let ConstituencyFormat { seats, entitled, .. } = *format;
+        constituencies.push(Constituency { id, name, region, seats, entitled, options: options.into() });
     }
     Ok(constituencies)
-}
-
-fn read_constituency(
-    file: &ElectionFile,
-    format: &ConstituencyFormat,
-    kind: &ContestKind,
-    shared: &[BallotOption],
-    (election, parties): (&ElectionFormat, &[Party]),
-) -> Result<Constituency, Error> {
-    let id = file.id(&format.id)?;
-    let region = format.region.as_ref().map(|region| read_region(file, region, election)).transpose()?;
-    let options =
-        if format.option.is_empty() { shared.to_vec() } else { read_options(file, &format.option, kind, parties)? };
-    check_roles(file, &format.option, kind, &options)?;
-    let name = file.name_or(format.name.as_ref(), &id)?;
-    Ok(Constituency { id, name, region, seats: format.seats, entitled: format.entitled, options: options.into() })
 }
 
 fn read_region(file: &ElectionFile, region: &Spanned<String>, election: &ElectionFormat) -> Result<Id, Error> {
@@ -301,16 +280,14 @@ fn read_options(
     kind: &ContestKind,
     parties: &[Party],
 ) -> Result<Vec<BallotOption>, Error> {
-    let (mut options, mut ids) = (Vec::new(), std::collections::BTreeSet::new());
+    let (mut options, mut ids) = (Vec::new(), BTreeSet::new());
     for format in formats {
         let id = file.id(&format.id)?;
         if !ids.insert(id.clone()) {
-            return Err(file.error_at(format.id.span(), msg!("option-listed-twice", id)));
+            return Err(file.invalid(&format.id, msg!("option-listed-twice", id)));
         }
         if Account::from_name(id.as_str()).is_some() {
-            return Err(file
-                .error_at(format.id.span(), msg!("option-id-reserved", id))
-                .help(msg!("hint-rename-option")));
+            return Err(file.invalid(&format.id, msg!("option-id-reserved", id)).help(msg!("hint-rename-option")));
         }
         check_option(file, format, kind, &options)?;
         let name = file.name_or(format.name.as_ref(), &id)?;
@@ -329,24 +306,16 @@ fn check_option(
     before: &[BallotOption],
 ) -> Result<(), Error> {
     let id = format.id.get_ref();
-    let error_here = |message: Message| Err(file.error_at(format.id.span(), message));
-    let answer = matches!(format.role, Role::Yes | Role::No);
-    if is_question(kind) != answer {
-        return if answer {
-            error_here(msg!("answer-without-question", id))
-        } else {
-            error_here(msg!("answer-role-missing", id))
-        };
-    }
-    if !matches!(format.role, Role::Contender | Role::Withdrawn | Role::WriteIn)
-        && before.iter().any(|other| other.role == format.role)
-    {
-        return error_here(msg!("option-role-duplicate", id));
-    }
-    if format.registered == Some(0) {
-        return error_here(msg!("registration-zero", id));
-    }
-    Ok(())
+    let is_answer = matches!(format.role, Role::Yes | Role::No);
+    let may_repeat = matches!(format.role, Role::Contender | Role::Withdrawn | Role::WriteIn);
+    let message = match (is_question(kind), is_answer) {
+        (false, true) => msg!("answer-without-question", id),
+        (true, false) => msg!("answer-role-missing", id),
+        _ if !may_repeat && before.iter().any(|other| other.role == format.role) => msg!("option-role-duplicate", id),
+        _ if format.registered == Some(0) => msg!("registration-zero", id),
+        _ => return Ok(()),
+    };
+    Err(file.invalid(&format.id, message))
 }
 
 fn check_roles(
@@ -363,7 +332,7 @@ fn check_roles(
         false if lacks(Role::Contender) && lacks(Role::WriteIn) => msg!("nobody-electable"),
         _ => return Ok(()),
     };
-    Err(file.error_at(last.id.span(), message))
+    Err(file.invalid(&last.id, message))
 }
 
 fn is_question(kind: &ContestKind) -> bool {
@@ -379,7 +348,7 @@ fn read_round(file: &ElectionFile, format: &ContestFormat) -> Result<Round, Erro
             dropped_out: format.dropped_out.iter().map(|out| read_dropped_out(file, out)).collect::<Result<_, _>>()?,
         }),
         (1, Some(follows)) => {
-            Err(file.error_at(follows.span(), msg!("follows-needs-second-round")).help(msg!("hint-set-round")))
+            Err(file.invalid(follows, msg!("follows-needs-second-round")).help(msg!("hint-set-round")))
         }
         (2, None) => match format.dropped_out.first() {
             Some(first) => Err(needs_first_round(file, first.option.span())),
@@ -403,11 +372,11 @@ fn runoff_date(file: &ElectionFile, format: &ContestFormat, election: &ElectionF
         return Err(needs_first_round(file, raw.span()));
     }
     if format.follows.is_none() {
-        return Err(file.error_at(raw.span(), msg!("date-needs-second-round")));
+        return Err(file.invalid(raw, msg!("date-needs-second-round")));
     }
     let (first, second) = (file.date(&election.date)?, file.date(raw)?);
     if second < first {
-        return Err(file.error_at(raw.span(), msg!("second-round-too-early", first)));
+        return Err(file.invalid(raw, msg!("second-round-too-early", first)));
     }
     Ok(Some(second))
 }
@@ -419,15 +388,13 @@ pub(super) fn read_dropped_out(file: &ElectionFile, format: &DroppedOutFormat) -
 /// Validates a second round's references to the first. Requires all contests to have been read.
 fn check_round(file: &ElectionFile, format: &ContestFormat, contests: &[Contest]) -> Result<(), Error> {
     let Some(follows) = &format.follows else { return Ok(()) };
-    let Some(first) = contests.iter().find(|contest| contest.id.as_str() == follows.get_ref()) else {
-        return Err(file.unknown(&msg!("noun-contest"), follows, contests.iter().map(|contest| &contest.id)));
-    };
+    let first = &contests[file.contest_in(follows, contests)?];
     let same_kind = contests
         .iter()
         .find(|contest| contest.id.as_str() == format.id.get_ref())
         .is_some_and(|second| std::mem::discriminant(&second.kind) == std::mem::discriminant(&first.kind));
     if first.round != Round::First || !same_kind {
-        return Err(file.error_at(follows.span(), msg!("not-first-round", contest = first.id)));
+        return Err(file.invalid(follows, msg!("not-first-round", contest = first.id)));
     }
     for out in &format.dropped_out {
         let Some(constituency) = first.constituencies.iter().find(|one| one.id.as_str() == out.constituency.get_ref())

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use saylau_i18n::message::msg;
-use saylau_tally::election::{Contest, Election, Round};
+use saylau_tally::election::{Contest, Election};
 use saylau_tally::finding::Acceptance;
 use saylau_tally::outcome::{DecisionKind, QuestionKind, RecordedDecision};
 use saylau_tally::text::Id;
@@ -32,7 +32,7 @@ pub(super) fn decisions(
                 && among(other) == among(&decision)
         });
         if is_duplicate {
-            return Err(file.error_at(format.question.span(), msg!("decision-duplicate")));
+            return Err(file.invalid(&format.question, msg!("decision-duplicate")));
         }
         decisions.push(decision);
     }
@@ -49,23 +49,19 @@ fn read(
     let (contest, settings) = (&election.contests[position], &contests[position]);
     let question = *format.question.get_ref();
     if question == QuestionKind::MissingFigure {
-        return Err(file.error_at(format.question.span(), msg!("decision-for-missing-figure")));
+        return Err(file.invalid(&format.question, msg!("decision-for-missing-figure")));
     }
     if question == QuestionKind::Reading && format.by == DecisionKind::Lot {
-        return Err(file
-            .error_at(format.question.span(), msg!("lot-for-legal-question"))
-            .help(msg!("hint-record-ruling")));
+        return Err(file.invalid(&format.question, msg!("lot-for-legal-question")).help(msg!("hint-record-ruling")));
     }
     let constituency = constituency(file, format, contest, settings)?;
     let among = names(file, &format.among)?;
     let chosen = names(file, &format.chosen)?;
     if among.is_empty() || chosen.is_empty() {
-        return Err(file.error_at(format.question.span(), msg!("decision-incomplete")));
+        return Err(file.invalid(&format.question, msg!("decision-incomplete")));
     }
     if let Some(unknown_option) = format.chosen.iter().find(|one| among.iter().all(|id| id.as_str() != one.get_ref())) {
-        return Err(
-            file.error_at(unknown_option.span(), msg!("decision-chose-outsider", name = unknown_option.get_ref()))
-        );
+        return Err(file.invalid(unknown_option, msg!("decision-chose-outsider", name = unknown_option.get_ref())));
     }
     // Options from the input files are not known yet. A decision that answers no question is rejected after the count.
     if question != QuestionKind::Reading && !settings.options_as_found {
@@ -96,13 +92,10 @@ fn eligible_options<'a>(
     asked: &'a Contest,
     constituency: &Id,
 ) -> Vec<&'a Id> {
-    let followed = match &asked.round {
-        Round::First => None,
-        Round::Second { follows, .. } => election.contest(follows),
-    };
+    let followed = asked.first_round();
     let mut options = Vec::new();
     for (contest, settings) in election.contests.iter().zip(contests) {
-        if contest.id == asked.id || followed.is_some_and(|first| first.id == contest.id) {
+        if contest.id == asked.id || followed == Some(&contest.id) {
             let listed = contest.constituency(constituency).map_or(&settings.shared, |one| &one.options);
             options.extend(listed.iter().map(|option| &option.id));
         }
@@ -118,16 +111,13 @@ fn constituency(
 ) -> Result<Id, Error> {
     match (&format.constituency, settings.constituencies) {
         (None, Constituencies::Nation) => Ok(Id::nation()),
-        (None, _) => Err(file.error_at(format.contest.span(), msg!("decision-constituency-missing"))),
+        (None, _) => Err(file.invalid(&format.contest, msg!("decision-constituency-missing"))),
         (Some(name), Constituencies::AsFound) => file.id(name),
-        (Some(name), _) => contest
-            .constituencies
-            .iter()
-            .find(|constituency| constituency.id.as_str() == name.get_ref())
-            .map(|constituency| constituency.id.clone())
-            .ok_or_else(|| {
-                file.unknown(&msg!("noun-constituency"), name, contest.constituencies.iter().map(|one| &one.id))
-            }),
+        (Some(name), _) => {
+            let ids = || contest.constituencies.iter().map(|constituency| &constituency.id);
+            let found = ids().find(|id| id.as_str() == name.get_ref());
+            found.cloned().ok_or_else(|| file.unknown(&msg!("noun-constituency"), name, ids()))
+        }
     }
 }
 
@@ -136,7 +126,7 @@ fn names(file: &ElectionFile, names: &[Spanned<String>]) -> Result<Vec<Id>, Erro
     for name in names {
         let id = file.id(name)?;
         if ids.contains(&id) {
-            return Err(file.error_at(name.span(), msg!("named-twice", id)));
+            return Err(file.invalid(name, msg!("named-twice", id)));
         }
         ids.push(id);
     }
@@ -163,7 +153,7 @@ pub(super) fn acceptances(
         let key = |one: &Acceptance| (one.code.clone(), one.contest.clone(), one.station.clone());
         if acceptances.iter().any(|(_, other)| key(other) == key(&acceptance)) {
             let message = msg!("accepted-twice", code = acceptance.code);
-            return Err(file.error_at(format.code.span(), message).help(msg!("hint-keep-one-acceptance")));
+            return Err(file.invalid(&format.code, message).help(msg!("hint-keep-one-acceptance")));
         }
         acceptances.push((format.code.span(), acceptance));
     }

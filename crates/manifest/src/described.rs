@@ -121,16 +121,6 @@ impl DescribedFormat {
             versions: None,
         }
     }
-
-    /// Returns `true` if the source names its contest or has a contest column.
-    pub(super) fn has_contest(&self) -> bool {
-        self.contest.is_some() || self.columns.get_ref().contest.is_some()
-    }
-
-    /// Returns `true` if the source has a constituency column.
-    pub(super) fn has_constituencies(&self) -> bool {
-        self.columns.get_ref().constituency.is_some()
-    }
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -288,10 +278,10 @@ pub(super) fn read(context: &SourceContext, format: Spanned<DescribedFormat>) ->
     context.check_constituency(columns_span.clone(), columns.constituency.as_ref(), &selector)?;
     match (&columns.choice, &columns.votes) {
         (Some(choice), None) => {
-            return Err(file.error_at(choice.0[0].span(), msg!("choice-without-votes")).help(msg!("hint-add-votes")));
+            return Err(file.invalid(&choice.0[0], msg!("choice-without-votes")).help(msg!("hint-add-votes")));
         }
         (None, Some(votes)) => {
-            return Err(file.error_at(votes.0[0].span(), msg!("votes-without-choice")).help(msg!("hint-add-choice")));
+            return Err(file.invalid(&votes.0[0], msg!("votes-without-choice")).help(msg!("hint-add-choice")));
         }
         (None, None) if format.figures.is_empty() => {
             return Err(file

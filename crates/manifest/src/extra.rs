@@ -130,7 +130,7 @@ pub(super) fn apply_law(file: &ElectionFile, format: &LawFormat, election: &mut 
     let edition = |name: &Spanned<String>| {
         Edition::named(name.get_ref()).ok_or_else(|| {
             let known = Edition::all().iter().map(Edition::name).collect::<Vec<_>>().join(", ");
-            file.error_at(name.span(), msg!("no-such-edition")).help(msg!("hint-expected-one-of", known))
+            file.invalid(name, msg!("no-such-edition")).help(msg!("hint-expected-one-of", known))
         })
     };
     election.edition = format.edition.as_ref().map(edition).transpose()?.map(|edition| edition.name().to_owned());
@@ -145,7 +145,7 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat, election: &Elec
     let control = |raw: &Spanned<ControlFigures>| {
         let figures = raw.get_ref();
         if figures.ballots.or(figures.invalid).or(figures.stations).is_none() {
-            return Err(file.error_at(raw.span(), msg!("expect-table-empty")));
+            return Err(file.invalid(raw, msg!("expect-table-empty")));
         }
         let contests = figures.contest.0.iter().map(|name| file.contest(name, election)).collect::<Result<_, _>>()?;
         Ok(ControlFigures { contests, ..figures.clone() })

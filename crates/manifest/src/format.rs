@@ -163,7 +163,7 @@ pub struct BelowFormat {
     pub names: BTreeMap<String, String>,
 }
 
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct SecrecyFormat {
     pub min_ballots: Option<Spanned<u64>>,

@@ -237,7 +237,7 @@ fn contest_selector(
     match (layout, columns) {
         (Name::Cvr | Name::Form, None) => Ok(ContestSelector::File),
         (Name::Cvr | Name::Form, Some(columns)) => {
-            let error = context.file.error_at(columns.0[0].span(), msg!("key-unused-in-layout", key = "contest"));
+            let error = context.file.invalid(&columns.0[0], msg!("key-unused-in-layout", key = "contest"));
             Err(error.help(msg!("hint-source-contests")))
         }
         _ => context.select_contest(span, name, columns),

@@ -53,7 +53,7 @@ pub(super) fn commissions(file: &ElectionFile, format: &ElectionFormat) -> Resul
     for raw in &format.lower_commission {
         let commission = raw.get_ref();
         if all.iter().any(|other| other.part == commission.part) {
-            return Err(file.error_at(raw.span(), msg!("part-listed-twice", part = commission.part)));
+            return Err(file.invalid(raw, msg!("part-listed-twice", part = commission.part)));
         }
         let keys = commission.keys.iter().map(|key| strip_key_comment(key));
         all.push(LowerCommission { keys: keys.collect(), ..commission.clone() });
@@ -66,7 +66,7 @@ pub(super) fn parts(file: &ElectionFile, format: &ElectionFormat) -> Result<Vec<
     for BelowFormat { result, commission, revision, contests, names } in &format.below {
         match commission {
             None if format.lower_commission.is_empty() => {
-                let error = file.error_at(result.span(), msg!("part-signers-missing"));
+                let error = file.invalid(result, msg!("part-signers-missing"));
                 return Err(error.help(msg!("hint-add-part-commission")));
             }
             None => all.push(PartSettings {
@@ -77,8 +77,7 @@ pub(super) fn parts(file: &ElectionFile, format: &ElectionFormat) -> Result<Vec<
             }),
             Some(_) if contests.is_empty() && names.is_empty() => {}
             Some(digest) => {
-                let message = msg!("mapping-needs-lower-commission");
-                return Err(file.error_at(digest.span(), message));
+                return Err(file.invalid(digest, msg!("mapping-needs-lower-commission")));
             }
         }
     }

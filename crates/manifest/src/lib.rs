@@ -52,7 +52,7 @@ use std::sync::OnceLock;
 use jiff::civil::Date;
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::commission::Commission;
-use saylau_tally::election::{BallotOption, Election, Region};
+use saylau_tally::election::{BallotOption, Contest, Election, Region};
 use saylau_tally::finding::{Acceptance, Place};
 use saylau_tally::outcome::RecordedDecision;
 use saylau_tally::text::{Id, Text, is_control};
@@ -64,10 +64,8 @@ pub use self::commission::StatedKey;
 pub use self::described::{Description, Lines, Rule, StationColumns};
 pub use self::earlier::earlier_results_to_toml;
 pub use self::extra::{ControlFigures, ExtraSettings};
-use self::format::BelowFormat;
-pub use self::format::CalendarFormat;
-pub use self::format::Original;
-pub use self::format::{Assumption, DelimiterFormat, Purpose, WithoutContest};
+pub use self::format::{Assumption, CalendarFormat, DelimiterFormat, Original, Purpose, WithoutContest};
+use self::format::{BelowFormat, SecrecyFormat};
 pub use self::levels::{LowerCommission, PartSettings};
 pub use self::list_settings::StatedLists;
 pub use self::revision::{ElectionFlags, PartFlags, SourceFlags};
@@ -212,6 +210,11 @@ impl ElectionFile {
         Place { file: FILE.to_owned(), line: spot.line as u64, column: Some(spot.column() as u64) }
     }
 
+    /// Returns an error that points at `value`.
+    pub fn invalid<T>(&self, value: &Spanned<T>, message: Message) -> Error {
+        self.text.error_at(value.span(), message)
+    }
+
     /// Parses the keys without validating their values.
     fn format(&self) -> Result<format::ElectionFormat, Error> {
         let (format, source) = self.parse_apart("source", layouts::SourceFormat::from_table)?;
@@ -255,9 +258,8 @@ impl ElectionFile {
         let date = format.date.span();
         let calendar = format.calendar.map(|calendar| (calendar, date));
         let commission = format.commission.map(|format| commission::read(self, &format)).transpose()?;
-        let secrecy = format.secrecy.as_ref();
-        let min_ballots = secrecy.and_then(|secrecy| secrecy.min_ballots.clone());
-        let together = secrecy.map_or(Ok(Vec::new()), |secrecy| self.together(&secrecy.together))?;
+        let SecrecyFormat { min_ballots, together } = format.secrecy.unwrap_or_default();
+        let together = self.together(&together)?;
         let replaces =
             format.replaces.as_ref().map(|digest| self.digest(digest, &msg!("noun-record-json"))).transpose()?;
         let below = format.below.into_iter().filter_map(|BelowFormat { result, commission, .. }| {
@@ -288,13 +290,12 @@ impl ElectionFile {
     }
 
     /// Validates a SHA-256 digest, ignoring case and whitespace.
-    fn digest(&self, raw: &Spanned<String>, of: &Message) -> Result<String, Error> {
-        let digest: String = raw.get_ref().split_whitespace().collect::<String>().to_ascii_lowercase();
+    fn digest(&self, raw: &Spanned<String>, what: &Message) -> Result<String, Error> {
+        let digest = raw.get_ref().split_whitespace().collect::<String>().to_ascii_lowercase();
         if digest.len() == 64 && digest.bytes().all(|digit| digit.is_ascii_hexdigit()) {
             return Ok(digest);
         }
-        let help = msg!("hint-digest-format");
-        Err(self.error_at(raw.span(), msg!("invalid-digest", of)).help(help))
+        Err(self.invalid(raw, msg!("invalid-digest", of = what)).help(msg!("hint-digest-format")))
     }
 
     /// Validates `secrecy.together`. The stations need not exist, because their protocols may not have arrived yet.
@@ -302,7 +303,7 @@ impl ElectionFile {
         let mut seen = BTreeSet::new();
         let mut read = Vec::new();
         for list in lists {
-            let error_here = |message: Message| self.error_at(list.span(), message);
+            let error_here = |message: Message| self.invalid(list, message);
             if list.get_ref().len() < 2 {
                 return Err(error_here(msg!("merged-row-too-short")).help(msg!("hint-list-merged-stations")));
             }
@@ -323,10 +324,10 @@ impl ElectionFile {
         // Cells are compared with identifiers exactly, so identifiers that look equal must be equal.
         let is_hidden = |c: char| !c.is_control() && (is_control(c) || is_invisible(c));
         self.reject_characters(id.span(), &msg!("noun-identifier"), text, is_hidden)?;
-        let read = Id::new(text).map_err(|error| self.error_at(id.span(), error.to_message()))?;
+        let read = Id::new(text).map_err(|error| self.invalid(id, error.to_message()))?;
         if text.trim() != text {
             let message = msg!("identifier-whitespace", text);
-            return Err(self.error_at(id.span(), message).help(msg!("hint-remove-whitespace")));
+            return Err(self.invalid(id, message).help(msg!("hint-remove-whitespace")));
         }
         Ok(read)
     }
@@ -363,7 +364,7 @@ impl ElectionFile {
         for value in [&text.kk, &text.ru, &text.en].into_iter().flatten() {
             if !value.chars().any(char::is_alphanumeric) {
                 let message = msg!("placeholder-text", value = value.trim(), what);
-                return Err(self.error_at(statement.span(), message).help(msg!("hint-replace-placeholder", what)));
+                return Err(self.invalid(statement, message).help(msg!("hint-replace-placeholder", what)));
             }
             let is_rejected = |c: char| is_control(c) && !matches!(c, '\n' | '\r' | '\t');
             self.reject_characters(statement.span(), &msg!("noun-text"), value, is_rejected)?;
@@ -376,7 +377,7 @@ impl ElectionFile {
     }
 
     fn date(&self, date: &Spanned<Datetime>) -> Result<Date, Error> {
-        let error = |message: Message| self.error_at(date.span(), message).help(msg!("hint-write-date"));
+        let error = |message: Message| self.invalid(date, message).help(msg!("hint-write-date"));
         let raw = date.get_ref();
         match (raw.date, raw.time, raw.offset) {
             (Some(day), None, None) => {
@@ -392,7 +393,7 @@ impl ElectionFile {
         for region in &format.region {
             let id = self.id(&region.id)?;
             if regions.iter().any(|other| other.id == id) {
-                return Err(self.error_at(region.id.span(), msg!("region-listed-twice", id)));
+                return Err(self.invalid(&region.id, msg!("region-listed-twice", id)));
             }
             regions.push(Region { name: self.name_or(region.name.as_ref(), &id)?, id });
         }
@@ -403,7 +404,7 @@ impl ElectionFile {
     fn stations(&self, format: &format::ElectionFormat) -> Result<Option<u64>, Error> {
         let per_region: Vec<_> = format.region.iter().filter_map(|region| region.stations.as_ref()).collect();
         let Some(stated) = format.stations.as_ref().or(per_region.first().copied()) else { return Ok(None) };
-        let error_here = |message: Message, help: Message| Err(self.error_at(stated.span(), message).help(help));
+        let error_here = |message: Message, help: Message| Err(self.invalid(stated, message).help(help));
         if format.register.is_some() {
             return error_here(msg!("stations-set-by-register"), msg!("hint-remove-stations"));
         }
@@ -432,11 +433,9 @@ impl ElectionFile {
             Some(stations) if *reported.get_ref() <= stations => Ok(Some(*reported.get_ref())),
             Some(stations) => {
                 let message = msg!("reported-exceeds-stations", reported = reported.get_ref(), stations);
-                Err(self.error_at(reported.span(), message).help(msg!("hint-correct-numbers")))
+                Err(self.invalid(reported, message).help(msg!("hint-correct-numbers")))
             }
-            None => {
-                Err(self.error_at(reported.span(), msg!("reported-needs-stations")).help(msg!("hint-add-stations")))
-            }
+            None => Err(self.invalid(reported, msg!("reported-needs-stations")).help(msg!("hint-add-stations"))),
         }
     }
 
@@ -446,16 +445,22 @@ impl ElectionFile {
         let mut known: Vec<&str> = known.into_iter().map(Id::as_str).collect();
         let mut seen = BTreeSet::new();
         known.retain(|name| seen.insert(*name));
-        let error = self.error_at(name.span(), msg!("item-not-found", what, name = name.get_ref()));
+        let error = self.invalid(name, msg!("item-not-found", what, name = name.get_ref()));
         let meant = did_you_mean(name.get_ref(), known.iter().copied());
         if known.is_empty() { error } else { error.help(msg!("hint-known-values", meant, names = known.join(", "))) }
     }
 
     /// Returns the index of the contest with this identifier.
     fn contest(&self, name: &Spanned<String>, election: &Election) -> Result<usize, Error> {
-        election.contests.iter().position(|contest| contest.id.as_str() == name.get_ref()).ok_or_else(|| {
-            self.unknown(&msg!("noun-contest"), name, election.contests.iter().map(|contest| &contest.id))
-        })
+        self.contest_in(name, &election.contests)
+    }
+
+    /// Like [`contest`](Self::contest), before the election is complete.
+    fn contest_in(&self, name: &Spanned<String>, contests: &[Contest]) -> Result<usize, Error> {
+        let ids = || contests.iter().map(|contest| &contest.id);
+        ids()
+            .position(|id| id.as_str() == name.get_ref())
+            .ok_or_else(|| self.unknown(&msg!("noun-contest"), name, ids()))
     }
 }
 

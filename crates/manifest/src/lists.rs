@@ -25,7 +25,7 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat) -> Result<Vec<S
         } else {
             continue;
         };
-        return Err(file.error_at(raw.span(), message));
+        return Err(file.invalid(raw, message));
     }
     Ok(format.list.clone())
 }

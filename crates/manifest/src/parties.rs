@@ -14,10 +14,10 @@ pub(super) fn read(file: &ElectionFile, format: &ElectionFormat) -> Result<Vec<P
     for party in &format.party {
         let id = file.id(&party.id)?;
         if parties.iter().any(|other| other.id == id) {
-            return Err(file.error_at(party.id.span(), msg!("party-listed-twice", id)));
+            return Err(file.invalid(&party.id, msg!("party-listed-twice", id)));
         }
         if let Some(color) = party.color.as_ref().filter(|color| !is_color(color.get_ref())) {
-            let error = file.error_at(color.span(), msg!("invalid-colour"));
+            let error = file.invalid(color, msg!("invalid-colour"));
             return Err(error.help(msg!("hint-colour-format")));
         }
         let color = party.color.as_ref().map(|color| color.get_ref().to_ascii_lowercase());

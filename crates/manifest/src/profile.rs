@@ -40,7 +40,7 @@ impl ElectionFile {
                 Some(raw) => raw.iter().map(|file| Spanned::new(file.span(), file_name(file.get_ref()))).collect(),
                 None => files.iter().map(|file| Spanned::new(span.clone(), file.clone())).collect(),
             };
-            if !source.has_contest() {
+            if source.contest.is_none() && source.columns.get_ref().contest.is_none() {
                 source.contest = Some(Spanned::new(span.clone(), "contest".to_owned()));
             }
             source.files = Some(Spanned::new(span, OneOrMany(own)));
@@ -56,7 +56,8 @@ impl ElectionFile {
         let named = format.source.iter().filter_map(|source| source.get_ref().contest.as_ref());
         let mut named: Vec<String> = named.map(|contest| contest.get_ref().clone()).collect();
         named.extend(contests.iter().cloned());
-        let in_constituencies = format.source.iter().any(|source| source.get_ref().has_constituencies());
+        let in_constituencies =
+            format.source.iter().any(|source| source.get_ref().columns.get_ref().constituency.is_some());
         let constituencies = if in_constituencies { Constituencies::AsFound } else { Constituencies::Nation };
         let title = format.title.as_ref().map_or_else(|| Ok(Text::same("Results")), |title| self.name(title))?;
         let mut election = Election {

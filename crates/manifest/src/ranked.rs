@@ -33,7 +33,7 @@ pub(super) fn check(
     }
     let mut options = format.constituency.iter().flat_map(|constituency| &constituency.option).chain(&format.option);
     match options.find(|option| option.role == Role::AgainstAll) {
-        Some(option) => Err(file.error_at(option.id.span(), msg!("ranked-against-all")).help(msg!("hint-remove-role"))),
+        Some(option) => Err(file.invalid(&option.id, msg!("ranked-against-all")).help(msg!("hint-remove-role"))),
         None => Ok(()),
     }
 }

@@ -133,6 +133,6 @@ pub(crate) fn read(file: &ElectionFile, stated: Option<&Spanned<u64>>, latest: u
     match stated {
         None => Ok(1),
         Some(revision) if (1..=latest).contains(revision.get_ref()) => Ok(*revision.get_ref()),
-        Some(revision) => Err(file.error_at(revision.span(), msg!("revision-unsupported", latest))),
+        Some(revision) => Err(file.invalid(revision, msg!("revision-unsupported", latest))),
     }
 }

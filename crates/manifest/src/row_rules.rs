@@ -29,14 +29,13 @@ pub(super) fn rules(
 /// Validates the number format.
 pub(super) fn numbers(file: &ElectionFile, format: Option<&Spanned<NumbersFormat>>) -> Result<Numbers, Error> {
     let Some(format) = format else { return Ok(Numbers::default()) };
-    let separator = |mark: &Option<Spanned<String>>, allowed: &[char]| separator_char(file, mark.as_ref(), allowed);
     let numbers = Numbers {
-        thousands: separator(&format.get_ref().thousands, &[' ', ',', '.', '\''])?,
-        decimal: separator(&format.get_ref().decimal, &['.', ','])?,
+        thousands: separator_char(file, format.get_ref().thousands.as_ref(), &[' ', ',', '.', '\''])?,
+        decimal: separator_char(file, format.get_ref().decimal.as_ref(), &['.', ','])?,
         share: format.get_ref().share,
     };
     if numbers.thousands.is_some() && numbers.thousands == numbers.decimal {
-        return Err(file.error_at(format.span(), msg!("same-separator")));
+        return Err(file.invalid(format, msg!("same-separator")));
     }
     Ok(numbers)
 }
@@ -48,12 +47,11 @@ fn separator_char(
     allowed: &[char],
 ) -> Result<Option<char>, Error> {
     let Some(mark) = mark else { return Ok(None) };
-    let mut chars = mark.get_ref().chars();
-    match (chars.next(), chars.next()) {
-        (Some(letter), None) if allowed.contains(&letter) => Ok(Some(letter)),
+    match mark.get_ref().parse() {
+        Ok(letter) if allowed.contains(&letter) => Ok(Some(letter)),
         _ => {
             let listed = allowed.iter().map(|letter| format!("\"{letter}\"")).collect::<Vec<_>>().join(", ");
-            Err(file.error_at(mark.span(), msg!("invalid-number-mark", listed)))
+            Err(file.invalid(mark, msg!("invalid-number-mark", listed)))
         }
     }
 }

@@ -21,18 +21,18 @@ pub(super) fn read(
     let name = *rule.rule.get_ref();
     reject_foreign_keys(file, rule, name)?;
     let missing = |key: &str| {
-        let error = file.error_at(rule.rule.span(), msg!("rule-key-missing", key));
+        let error = file.invalid(&rule.rule, msg!("rule-key-missing", key));
         error.help(msg!("hint-add-key-line", key))
     };
     let bar = rule.bar.as_ref().map(|bar| crate::threshold::read(file, bar)).transpose()?;
     let base = rule.base.value();
     if let Some(seats) = rule.seats.as_ref().filter(|seats| *seats.get_ref() == 0) {
-        return Err(file.error_at(seats.span(), msg!("seats-zero")));
+        return Err(file.invalid(seats, msg!("seats-zero")));
     }
     let seats = rule.seats.value();
     let method = || rule.method.as_ref().ok_or_else(|| missing("method"));
     let other_method = |method: &Spanned<MethodName>, known: &str| {
-        file.error_at(method.span(), msg!("method-of-other-rule")).help(msg!("hint-expected-one-of", known))
+        file.invalid(method, msg!("method-of-other-rule")).help(msg!("hint-expected-one-of", known))
     };
     let defaults = Reading::default();
     let reading = Reading {

@@ -133,6 +133,13 @@ pub enum ContestSelector {
     File,
 }
 
+impl ContestSelector {
+    /// Returns `true` if a row may belong to the contest at `index`.
+    pub fn may_cover(&self, index: usize) -> bool {
+        !matches!(self, Self::Fixed(only) if *only != index)
+    }
+}
+
 /// The layout of a source's rows.
 pub enum Layout {
     /// Totals, located by a description.
@@ -239,7 +246,7 @@ fn read_register(
         for contest in each.keys() {
             let position = file.contest(contest, election)?;
             if contests[position].constituencies == Constituencies::Nation {
-                return Err(file.error_at(contest.span(), msg!("contest-is-nationwide")));
+                return Err(file.invalid(contest, msg!("contest-is-nationwide")));
             }
         }
     }
@@ -292,7 +299,7 @@ impl SourceContext<'_> {
         columns: Option<&OneOrMany<ColumnName>>,
     ) -> Result<ContestSelector, Error> {
         match (contest, columns) {
-            (Some(_), Some(columns)) => Err(self.file.error_at(columns.0[0].span(), msg!("contest-named-and-column"))),
+            (Some(_), Some(columns)) => Err(self.file.invalid(&columns.0[0], msg!("contest-named-and-column"))),
             (Some(name), None) => Ok(ContestSelector::Fixed(self.file.contest(name, self.election)?)),
             (None, Some(columns)) => Ok(ContestSelector::Columns(columns.0.clone())),
             (None, None) => {
@@ -309,7 +316,7 @@ impl SourceContext<'_> {
     ) -> Result<bool, Error> {
         match others {
             Some(others) if !matches!(contest, ContestSelector::Columns(_)) => {
-                Err(self.file.error_at(others.span(), msg!("other-contests-needs-column")))
+                Err(self.file.invalid(others, msg!("other-contests-needs-column")))
             }
             others => Ok(others.is_some()),
         }
@@ -333,9 +340,7 @@ impl SourceContext<'_> {
             && self.election.contests[position].constituencies.len() == 1;
         let nation = self.contests[position].constituencies == Constituencies::Nation;
         match constituency {
-            Some(column) if nation => {
-                Err(self.file.error_at(column.span(), msg!("contest-without-constituencies", id)))
-            }
+            Some(column) if nation => Err(self.file.invalid(column, msg!("contest-without-constituencies", id))),
             None if !nation && !registered && !only_one => Err(self
                 .file
                 .error_at(columns_span, msg!("station-constituencies-missing", id))
@@ -368,10 +373,9 @@ impl SourceContext<'_> {
         raw: Option<ColumnsByOption>,
         contest: &ContestSelector,
     ) -> Result<Option<ColumnsByOption>, Error> {
-        let Some(options) = raw else { return Ok(None) };
-        match options.keys().find(|option| !self.has_option(contest, option.get_ref())) {
+        match raw.iter().flat_map(BTreeMap::keys).find(|option| !self.has_option(contest, option.get_ref())) {
             Some(option) => Err(self.file.unknown(&msg!("noun-option"), option, self.known_options(contest))),
-            None => Ok(Some(options)),
+            None => Ok(raw),
         }
     }
 
@@ -394,22 +398,11 @@ impl SourceContext<'_> {
             let is_single_contest = !matches!(contest, ContestSelector::File) || self.contests.len() == 1;
             if is_single_contest && is_known(spelling.get_ref()) && spelling.get_ref() != meaning.get_ref() {
                 let message = msg!("alias-is-identifier", spelling = spelling.get_ref());
-                return Err(self.file.error_at(spelling.span(), message));
+                return Err(self.file.invalid(spelling, message));
             }
             choices.insert(spelling.get_ref().clone(), meaning.get_ref().clone());
         }
         Ok(choices)
-    }
-}
-
-impl Default for MarkSpellings {
-    fn default() -> Self {
-        Self {
-            blank: vec![String::new()],
-            invalid: vec!["INVALID".to_owned()],
-            overvoted: vec!["OVERVOTED".to_owned()],
-            separator: Some("|".to_owned()),
-        }
     }
 }
 
@@ -427,12 +420,9 @@ fn require_listed_options(
     election: &Election,
     contests: &[ContestSettings],
 ) -> Result<(), Error> {
-    let covers = |source: &SourceSettings, index: usize| match &source.contest {
-        ContestSelector::Fixed(contest) => *contest == index,
-        ContestSelector::Columns(_) | ContestSelector::File => true,
-    };
     for (index, _) in contests.iter().enumerate().filter(|(_, contest)| contest.options_as_found) {
-        if let Some(source) = sources.iter().find(|source| source.layout.free_form().is_none() && covers(source, index))
+        if let Some(source) =
+            sources.iter().find(|source| source.layout.free_form().is_none() && source.contest.may_cover(index))
         {
             let id = &election.contests[index].id;
             return Err(file
@@ -451,11 +441,11 @@ fn check_double_counting(file: &ElectionFile, sources: &[SourceSettings], electi
         sources.iter().filter(|source| source.purpose == Purpose::Count && !source.ballots.beside_ballots).collect();
     for (index, source) in counted.iter().enumerate() {
         let ContestSelector::Fixed(contest) = source.contest else { continue };
-        let other = counted[..index].iter().find(|other| {
+        let is_counted_twice = counted[..index].iter().any(|other| {
             matches!(other.contest, ContestSelector::Fixed(same) if same == contest)
                 && ballots(other) != ballots(source)
         });
-        if other.is_some() {
+        if is_counted_twice {
             let id = &election.contests[contest].id;
             return Err(file
                 .error_at(source.columns_span.clone(), msg!("source-counted-twice", id))

@@ -53,13 +53,12 @@ fn parse_share(text: &str) -> Result<Ratio, Message> {
 }
 
 pub(crate) fn read(file: &ElectionFile, format: &Spanned<ThresholdFormat>) -> Result<Threshold, Error> {
-    let share = |text: &Spanned<String>| {
-        parse_share(text.get_ref()).map_err(|message| file.error_at(text.span(), message).help(HELP))
-    };
+    let share =
+        |text: &Spanned<String>| parse_share(text.get_ref()).map_err(|message| file.invalid(text, message).help(HELP));
     match format.get_ref() {
         ThresholdFormat { more_than: Some(text), not_less_than: None } => share(text).map(Threshold::MoreThan),
         ThresholdFormat { more_than: None, not_less_than: Some(text) } => share(text).map(Threshold::NotLessThan),
-        _ => Err(file.error_at(format.span(), msg!("invalid-threshold"))),
+        _ => Err(file.invalid(format, msg!("invalid-threshold"))),
     }
 }
 

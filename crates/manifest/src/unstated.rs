@@ -26,7 +26,7 @@ pub struct Unstated {
 
 pub(super) fn read(file: &ElectionFile, contest: &ContestFormat, has_quorum: bool) -> Result<Unstated, Error> {
     let invalid_is_zero = contest.unstated_invalid.is_some() || has_quorum;
-    let mut unstated = Unstated { invalid_is_zero, present: Vec::new(), dropped_out: Vec::new() };
+    let mut unstated = Unstated { invalid_is_zero, ..Unstated::default() };
     for out in contest.dropped_out.iter().filter(|_| contest.follows.is_none()) {
         unstated.dropped_out.push((read_dropped_out(file, out)?, out.option.span()));
     }
@@ -34,11 +34,11 @@ pub(super) fn read(file: &ElectionFile, contest: &ContestFormat, has_quorum: boo
         let Some(raw) = &constituency.present else { continue };
         let present = *raw.get_ref();
         if *contest.kind.get_ref() != Kind::Senate {
-            return Err(file.error_at(raw.span(), msg!("present-senate-only")).help(msg!("hint-remove-present")));
+            return Err(file.invalid(raw, msg!("present-senate-only")).help(msg!("hint-remove-present")));
         }
         if let Some(entitled) = constituency.entitled.filter(|entitled| *entitled < present) {
             return Err(file
-                .error_at(raw.span(), msg!("present-exceeds-electors", present, entitled))
+                .invalid(raw, msg!("present-exceeds-electors", present, entitled))
                 .help(msg!("hint-correct-number")));
         }
         unstated.present.push((file.id(&constituency.id)?, present, raw.span()));

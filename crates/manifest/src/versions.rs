@@ -87,12 +87,9 @@ impl VersionOrder {
 /// Parses a date with an optional time, such as `2004-09-19T21:30` or `19.09.2004 21:30`. The time defaults to
 /// midnight.
 fn parse_datetime(cell: &str) -> Option<DateTime> {
-    let (day, time) = cell.split_once([' ', 'T']).map_or((cell, None), |(day, time)| (day, Some(time.trim_start())));
-    let day = saylau_sources::values::day(day)?;
-    match time {
-        None => Some(day.to_datetime(jiff::civil::Time::midnight())),
-        Some(time) => Some(day.to_datetime(format!("{time:0>5}").parse().ok()?)),
-    }
+    let (day, time) = cell.split_once([' ', 'T']).unwrap_or((cell, "00:00"));
+    let time = format!("{:0>5}", time.trim_start()).parse().ok()?;
+    Some(saylau_sources::values::day(day)?.to_datetime(time))
 }
 
 const LATEST: &str = "latest";
@@ -123,19 +120,19 @@ pub(super) fn read(file: &ElectionFile, format: Spanned<VersionsFormat>) -> Resu
         (LATEST, _) => VersionChoice::Latest,
         (value, VersionOrder::Listed(_)) => {
             let version = order.version(value).ok_or_else(|| {
-                file.error_at(format.choose.span(), msg!("version-not-listed", value)).help(msg!("hint-choose-version"))
+                file.invalid(&format.choose, msg!("version-not-listed", value)).help(msg!("hint-choose-version"))
             })?;
             VersionChoice::Only(version.rank)
         }
         (value, _) => {
             let message = msg!("only-latest-version", value);
-            return Err(file.error_at(format.choose.span(), message).help(msg!("hint-choose-latest")));
+            return Err(file.invalid(&format.choose, message).help(msg!("hint-choose-latest")));
         }
     };
     let source = match (format.column, format.value) {
         (Some(column), None) => VersionSource::Column(column),
         (None, Some(value)) => {
-            let unknown = || file.error_at(value.span(), msg!("version-invalid", value = value.get_ref()));
+            let unknown = || file.invalid(&value, msg!("version-invalid", value = value.get_ref()));
             VersionSource::Fixed(order.version(value.get_ref()).ok_or_else(unknown)?)
         }
         _ => {
@@ -150,9 +147,7 @@ fn listed(file: &ElectionFile, values: &[Spanned<String>]) -> Result<Vec<String>
     for value in values {
         let text = value.get_ref();
         if listed.contains(text) || text == LATEST || text.is_empty() {
-            return Err(file
-                .error_at(value.span(), msg!("version-order-invalid", text))
-                .help(msg!("hint-version-order")));
+            return Err(file.invalid(value, msg!("version-order-invalid", text)).help(msg!("hint-version-order")));
         }
         listed.push(text.clone());
     }
@@ -169,7 +164,10 @@ pub(super) fn check_consistent_order(file: &ElectionFile, sources: &[SourceSetti
     let counted: Vec<_> = sources.iter().filter(|source| source.purpose == Purpose::Count).collect();
     for (index, source) in counted.iter().enumerate() {
         let Some(versions) = &source.versions else { continue };
-        let other = counted[..index].iter().filter(|other| may_overlap(&other.contest, &source.contest));
+        let other = counted[..index].iter().filter(|other| match source.contest {
+            ContestSelector::Fixed(contest) => other.contest.may_cover(contest),
+            _ => true,
+        });
         let differs = |other: &VersionSettings| (&other.order, &other.choose) != (&versions.order, &versions.choose);
         if other.filter_map(|other| other.versions.as_ref()).any(differs) {
             return Err(file
@@ -178,13 +176,6 @@ pub(super) fn check_consistent_order(file: &ElectionFile, sources: &[SourceSetti
         }
     }
     Ok(())
-}
-
-fn may_overlap(one: &ContestSelector, other: &ContestSelector) -> bool {
-    match (one, other) {
-        (ContestSelector::Fixed(one), ContestSelector::Fixed(other)) => one == other,
-        _ => true,
-    }
 }
 
 #[cfg(test)]

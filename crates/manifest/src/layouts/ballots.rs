@@ -50,12 +50,11 @@ pub struct NoChoice {
 
 pub(super) fn choice((context, span): TableContext, mut format: Choice) -> Result<SourceSettings, Error> {
     let (marks_span, raw) = format.marks.take().map_or_default(|marks| (marks.span(), marks.into_inner()));
-    let defaults = MarkSpellings::default();
     let marks = MarkSpellings {
-        blank: raw.blank.unwrap_or(defaults.blank),
-        invalid: raw.invalid.unwrap_or(defaults.invalid),
-        overvoted: raw.overvoted.unwrap_or(defaults.overvoted),
-        separator: raw.separator.or(defaults.separator).filter(|separator| !separator.is_empty()),
+        blank: raw.blank.unwrap_or_else(|| vec![String::new()]),
+        invalid: raw.invalid.unwrap_or_else(|| vec!["INVALID".to_owned()]),
+        overvoted: raw.overvoted.unwrap_or_else(|| vec!["OVERVOTED".to_owned()]),
+        separator: raw.separator.or_else(|| Some("|".to_owned())).filter(|separator| !separator.is_empty()),
     };
     check_distinct_marks((context, marks_span), &[&marks.blank, &marks.invalid, &marks.overvoted])?;
     let ballots = BallotRules {
@@ -178,8 +177,7 @@ pub(super) fn cvr((context, span): TableContext, mut format: Cvr) -> Result<Sour
         })
     })?;
     if !has_plain_cells(&source) || format.header_rows.is_some() {
-        let message = msg!("table-keys-unused");
-        return Err(context.file.error_at(format.layout.span(), message));
+        return Err(context.file.invalid(&format.layout, msg!("table-keys-unused")));
     }
 
     let ballots = BallotRules {
@@ -201,9 +199,10 @@ impl Cvr {
 
     fn contest_mapping(&self, context: &SourceContext) -> Result<ContestMapping, Error> {
         if let (Some(name), None) = (&self.contest_in_file, &self.contest) {
-            let message = msg!("contest-in-file-unmapped");
-            let help = msg!("hint-contest-mapping");
-            return Err(context.file.error_at(name.span(), message).help(help));
+            return Err(context
+                .file
+                .invalid(name, msg!("contest-in-file-unmapped"))
+                .help(msg!("hint-contest-mapping")));
         }
         let named = self.contests.iter().chain(self.contest_in_file.as_ref().zip(self.contest.as_ref()));
         contest_mapping(context, self.contest.as_ref(), named)

@@ -58,11 +58,10 @@ pub(super) fn form((context, span): TableContext, mut format: Answers) -> Result
         })
     })?;
     if !has_plain_cells(&source) {
-        let message = msg!("number-keys-unused");
-        return Err(context.file.error_at(format.layout.span(), message));
+        return Err(context.file.invalid(&format.layout, msg!("number-keys-unused")));
     }
     if let Some(keep) = format.keep.as_ref().filter(|_| format.voter.is_empty()) {
-        return Err(context.file.error_at(keep.span(), msg!("keep-needs-voter")));
+        return Err(context.file.invalid(keep, msg!("keep-needs-voter")));
     }
     let mut titles = BTreeSet::new();
     for question in &format.question {
@@ -78,7 +77,7 @@ pub(super) fn form((context, span): TableContext, mut format: Answers) -> Result
         } else {
             continue;
         };
-        return Err(context.file.error_at(question.span(), message));
+        return Err(context.file.invalid(question, message));
     }
     let rows = |rows: u64| usize::try_from(rows).unwrap_or(usize::MAX);
     let form = Form {

@@ -62,11 +62,10 @@ layout! {
 pub(super) fn transposed((context, span): TableContext, mut format: Transposed) -> Result<SourceSettings, Error> {
     let file = context.file;
     if format.header_rows.replace(0).is_some() {
-        let message = msg!("header-rows-unused");
-        return Err(file.error_at(format.layout.span(), message));
+        return Err(file.invalid(&format.layout, msg!("header-rows-unused")));
     }
     let position = |raw: &Spanned<usize>| {
-        let error = || file.error_at(raw.span(), msg!("column-zero"));
+        let error = || file.invalid(raw, msg!("column-zero"));
         raw.get_ref().checked_sub(1).ok_or_else(error)
     };
     let source = format.settings((context, span), |format, contest| {
@@ -77,10 +76,10 @@ pub(super) fn transposed((context, span): TableContext, mut format: Transposed) 
         let first = columns.first_station.as_ref().map(position).transpose()?.unwrap_or(line + 1);
         let last = columns.last_station.as_ref().map(position).transpose()?;
         if let Some(raw) = columns.last_station.as_ref().filter(|_| last < Some(first)) {
-            return Err(file.error_at(raw.span(), msg!("station-range-reversed")));
+            return Err(file.invalid(raw, msg!("station-range-reversed")));
         }
         if (first..=last.unwrap_or(usize::MAX)).contains(&line) {
-            return Err(file.error_at(raw.span(), msg!("line-column-among-stations")));
+            return Err(file.invalid(raw, msg!("line-column-among-stations")));
         }
         let options = context.options(format.options.take(), contest)?;
         Ok(Layout::Described(Box::new(Description {
