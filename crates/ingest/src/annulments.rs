@@ -9,22 +9,22 @@ use saylau_manifest::{Constituencies, Purpose, StatedAnnulment};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_tally::annulment::{AnnulledStation, Annulment, Area};
 use saylau_tally::correction::Correction;
-use saylau_tally::count::{Account, ContestCount, Count, Figure, StationCount};
+use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{Contest, Election, Role};
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::law::{annulment_rule, repeat_voting_months};
-use saylau_tally::outcome::Value;
 use saylau_tally::replacement::Figures;
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use crate::assemble::{Assembled, SourceGroup, StationEntry};
 use crate::corrections::ballot_options;
+use crate::doubts::FindingExt;
 use crate::doubts::assumptions::notice;
 use crate::doubts::completeness::rejected_stations;
 use crate::inputs::Inputs;
 use crate::scope::{DEFAULT_STATION, Located, Scope};
-use crate::unstated::ballots_cast;
+use crate::unstated::{ballots_cast, station_figure};
 
 /// Whether the first vote of a station counts.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
@@ -77,7 +77,7 @@ pub(crate) fn apply(
         let mut take = |group| assembled.stations.remove(&(group, index)).unwrap_or_default();
         let (counted, repeated) = (take(SourceGroup::Count), take(SourceGroup::Repeat));
         let mut state = Annuller { scope, index, contest, counted, repeated, done: contest.annulments.clone() };
-        state.extend_those_from_below();
+        state.extend_lower_annulments();
         for stated in scope.annulments(index) {
             state.annul(stated, assembled)?;
         }
@@ -123,7 +123,7 @@ impl Annuller<'_> {
     }
 
     /// Extends the annulment of a constituency that one lower commission recorded to the stations of the others.
-    fn extend_those_from_below(&mut self) {
+    fn extend_lower_annulments(&mut self) {
         let mut done = std::mem::take(&mut self.done);
         for annulment in done.iter_mut().filter(|entry| entry.area == Area::Constituency && !entry.votes_again) {
             let others = self.take(|station| station.constituency == annulment.place);
@@ -160,10 +160,9 @@ impl Annuller<'_> {
         let is_question =
             self.contest.constituencies.iter().flat_map(|paper| &paper.options).any(|option| option.role == Role::Yes);
         let is_awaited =
-            stated.annulment.votes_again || self.done.iter().flat_map(Annulment::awaited_stations).count() > 0;
+            stated.annulment.votes_again || self.done.iter().flat_map(Annulment::awaited_stations).next().is_some();
         if is_question && self.counted.is_empty() && !is_awaited && self.scope.settings.election.part.is_none() {
-            let message = msg!("annulment-leaves-no-votes");
-            return Err(self.scope.file.error_at(stated.span.clone(), message));
+            return Err(self.scope.file.error_at(stated.span.clone(), msg!("annulment-leaves-no-votes")));
         }
         self.done.push(Annulment { stations, ..stated.annulment.clone() });
         Ok(())
@@ -195,7 +194,7 @@ impl Annuller<'_> {
         let mut entry = self.repeated.remove(index);
         entry.count.region.clone_from(&annulled.region);
         if let Some(sum) = annulled.voters {
-            entry.count.count.accounts.get_or_insert(Account::OnList, Figure { sum, stations: 1 });
+            entry.count.count.accounts.get_or_insert(Account::OnList, station_figure(sum));
         }
         annulled.repeated = true;
         self.counted.push(entry);
@@ -218,8 +217,7 @@ fn move_corrections(contest: &Id, corrections: &mut Vec<Correction>, annulments:
                     == (contest, &station.constituency, &station.station)
                     && repeat_date.is_none_or(|day| entry.date < day)
             };
-            let moved: Vec<_> = corrections.extract_if(.., is_annulled).collect();
-            station.corrections.extend(moved);
+            station.corrections.extend(corrections.extract_if(.., is_annulled));
         }
     }
 }
@@ -276,7 +274,7 @@ pub(crate) fn findings(scope: &Scope, election: &Election) -> Vec<Finding> {
     for contest in &election.contests {
         findings.extend(contest.awaited_stations().map(|AnnulledStation { station, .. }| {
             let finding = Finding::new(Code::RepeatVotingPending, Severity::Blocking).about(&contest.id);
-            finding.station(station).with("station", Value::Text(station.to_string()))
+            finding.for_station(station)
         }));
         findings.extend(contest.annulments.iter().filter_map(|annulment| {
             let (edition, day) = (scope.edition()?, annulment.repeat_date?);

@@ -17,12 +17,14 @@ use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use crate::annulments::Standing;
+use crate::doubts::FindingExt;
 use crate::inputs::Inputs;
-use crate::rankings;
+use crate::rankings::RankingTotals;
 use crate::readers::source_rows::{IdentifiedBy, NumberedBallot, Origin, Protocol, SetAsideRow, SourceRows, Tally};
 use crate::readers::versions::select_version;
 use crate::scope::{Located, Scope};
-use saylau_manifest::{FILE, Purpose, Version};
+use crate::unstated::station_figure;
+use saylau_manifest::{FILE, Purpose, SourceFlags};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::form::Keep;
 use saylau_sources::reason::Reason;
@@ -47,12 +49,17 @@ pub(crate) struct StationEntry {
 
 impl StationEntry {
     /// Returns the reading rules of the station's source.
-    pub(crate) fn flags(&self, scope: &Scope, inputs: &Inputs) -> saylau_manifest::SourceFlags {
+    pub(crate) fn flags(&self, scope: &Scope, inputs: &Inputs) -> SourceFlags {
         self.origin().map_or_default(|origin| scope.settings.sources[inputs.usages[origin.usage].source].ballots.flags)
     }
 
     pub(crate) fn from_protocol(Origin { usage, place }: Origin, count: StationCount) -> Self {
         Self { first_row: Some((NonZeroUsize::MIN.saturating_add(usage), place.line, place.start)), count }
+    }
+
+    /// Returns the file and line of the station's first row, for use in a finding.
+    pub(crate) fn place(&self, inputs: &Inputs) -> Option<Place> {
+        self.origin().map(|origin| place(inputs, origin))
     }
 
     /// Returns the location of the station's first row, or `None` if the station was counted from ballots.
@@ -85,11 +92,12 @@ impl SourceGroup {
 }
 
 /// The merged counts of all stations, together with the excluded rows and the findings.
+#[derive(Default)]
 pub(crate) struct Assembled {
     /// The stations of each (source group, contest index), sorted by constituency and station.
     pub stations: BTreeMap<(SourceGroup, usize), Vec<StationEntry>>,
     /// The rankings on the counted ballots.
-    pub rankings: rankings::RankingTotals,
+    pub rankings: RankingTotals,
     /// The number of rows counted, indexed by usage.
     pub rows_counted: Vec<u64>,
     /// The rows excluded from the count.
@@ -100,13 +108,7 @@ pub(crate) struct Assembled {
 
 /// Merges the rows read from all files into one count per station, setting duplicates aside.
 pub(crate) fn assemble(scope: &Scope, inputs: &Inputs, readings: Vec<SourceRows>) -> Result<Assembled, Error> {
-    let assembled = Assembled {
-        stations: BTreeMap::new(),
-        rankings: rankings::RankingTotals::default(),
-        rows_counted: vec![0; inputs.usages.len()],
-        aside: Vec::new(),
-        findings: Vec::new(),
-    };
+    let assembled = Assembled { rows_counted: vec![0; inputs.usages.len()], ..Assembled::default() };
     let mut state = Assembler { scope, inputs, assembled };
     let mut groups: BTreeMap<SourceGroup, Vec<SourceRows>> = BTreeMap::new();
     for mut reading in readings {
@@ -132,10 +134,9 @@ impl Assembler<'_> {
     fn assemble_group(&mut self, group: SourceGroup, mut readings: Vec<SourceRows>) -> Result<(), Error> {
         readings.compact_sort_by_key(|reading| reading.usage);
         self.remove_duplicate_ballots(&mut readings)?;
-        let mut protocols = Vec::new();
+        let mut protocols = Vec::with_capacity(readings.iter().map(|reading| reading.protocols.len()).sum());
         let mut tallies = Vec::new();
         let mut entries = BTreeMap::new();
-        protocols.reserve_exact(readings.iter().map(|reading| reading.protocols.len()).sum());
         for mut reading in readings {
             protocols.append(&mut reading.protocols);
             entries.append(&mut reading.stations);
@@ -158,7 +159,8 @@ impl Assembler<'_> {
         for (contest, mut tallied) in self.merge_tallies(tallies) {
             if let Some(protocols) = entries.remove(&contest) {
                 if !self.can_combine(&protocols, &tallied) {
-                    return Err(self.mixed_sources_error(contest));
+                    let message = msg!("contest-counted-twice", contest = self.scope.contest_id(contest));
+                    return Err(Error::new(ErrorKind::Setting, FILE, message).help(msg!("hint-use-check")));
                 }
                 tallied.extend(protocols);
             }
@@ -188,51 +190,43 @@ impl Assembler<'_> {
         protocols.iter().all(|entry| entry.origin().is_some_and(is_allowed) && !counted.contains(&entry.count.station))
     }
 
-    /// Returns the error for a contest that has both protocols and ballots as counted sources.
-    fn mixed_sources_error(&self, contest: usize) -> Error {
-        let contest = self.scope.contest_id(contest);
-        Error::new(ErrorKind::Setting, FILE, msg!("contest-counted-twice", contest)).help(msg!("hint-use-check"))
-    }
-
     /// Removes ballots with a duplicate voter or ballot number from the tallies.
     fn remove_duplicate_ballots(&mut self, readings: &mut [SourceRows]) -> Result<(), Error> {
-        let mut numbered: Vec<(usize, usize, NumberedBallot)> = Vec::new();
+        let mut numbered = Vec::new();
         for (index, reading) in readings.iter_mut().enumerate() {
-            numbered.extend(
-                std::mem::take(&mut reading.numbered).into_iter().map(|ballot| (ballot.contest, index, ballot)),
-            );
+            numbered.extend(std::mem::take(&mut reading.numbered).into_iter().map(|ballot| (index, ballot)));
         }
         // Deduplicate voters first, so that a superseded response is not also reported as a duplicate number.
         let (by_number, by_voter): (Vec<_>, Vec<_>) =
-            numbered.into_iter().partition(|(.., ballot)| ballot.identified_by == IdentifiedBy::Number);
+            numbered.into_iter().partition(|(_, ballot)| ballot.identified_by == IdentifiedBy::Number);
         let removed = self.remove_duplicates(by_voter, readings)?;
-        let by_number = by_number.into_iter().filter(|(.., ballot)| !removed.contains(&ballot.origin)).collect();
+        let by_number = by_number.into_iter().filter(|(_, ballot)| !removed.contains(&ballot.origin)).collect();
         self.remove_duplicates(by_number, readings).map(drop)
     }
 
     /// Keeps one ballot per number or voter, sets the duplicates aside and returns their rows. Each item of `numbered`
-    /// is (contest index, index into `readings`, ballot).
+    /// is (index into `readings`, ballot).
     fn remove_duplicates(
         &mut self,
-        mut numbered: Vec<(usize, usize, NumberedBallot)>,
+        mut numbered: Vec<(usize, NumberedBallot)>,
         readings: &mut [SourceRows],
     ) -> Result<BTreeSet<Origin>, Error> {
         let mut removed = BTreeSet::new();
-        numbered.compact_sort_by(|(contest, _, a), (other, _, b)| {
+        numbered.compact_sort_by(|(_, a), (_, b)| {
             let by_order = || self.sort_key(a.origin).cmp(&self.sort_key(b.origin));
-            (contest, &a.within, &a.number).cmp(&(other, &b.within, &b.number)).then_with(by_order)
+            (a.contest, &a.within, &a.number).cmp(&(b.contest, &b.within, &b.number)).then_with(by_order)
         });
         for duplicates in numbered
-            .chunk_by(|(contest, _, a), (other, _, b)| (contest, &a.within, &a.number) == (other, &b.within, &b.number))
+            .chunk_by(|(_, a), (_, b)| (a.contest, &a.within, &a.number) == (b.contest, &b.within, &b.number))
             .filter(|duplicates| duplicates.len() > 1)
         {
-            let counted = if duplicates[0].2.identified_by == IdentifiedBy::Voter(Some(Keep::Last)) {
+            let counted = if duplicates[0].1.identified_by == IdentifiedBy::Voter(Some(Keep::Last)) {
                 duplicates.len() - 1
             } else {
                 0
             };
-            let kept = self.format_location(duplicates[counted].2.origin);
-            for (contest, reading, ballot) in duplicates[..counted].iter().chain(&duplicates[counted + 1..]) {
+            let kept = self.format_location(duplicates[counted].1.origin);
+            for (reading, ballot) in duplicates[..counted].iter().chain(&duplicates[counted + 1..]) {
                 let not_counted = || Error::internal("a ballot was never counted");
                 let tallies = &mut readings[*reading].tallies;
                 for (tally, mark) in &ballot.entered {
@@ -253,7 +247,7 @@ impl Assembler<'_> {
                     }
                     IdentifiedBy::Voter(_) => Reason::new(Code::VoterRepeated).text("counted", &kept),
                 };
-                self.reject(&[ballot.origin], *contest, &station, &reason);
+                self.reject(&[ballot.origin], ballot.contest, &station, &reason);
                 removed.insert(ballot.origin);
                 if let Some(place) = self.assembled.findings.last_mut().and_then(|finding| finding.place.as_mut()) {
                     place.column = ballot.column;
@@ -321,7 +315,7 @@ impl Assembler<'_> {
         for first in firsts {
             let mut group = vec![first];
             group.append(&mut duplicates.remove(&first).unwrap_or_default());
-            let source = &self.scope.settings.sources[self.inputs.usages[protocols[group[0]].origin.usage].source];
+            let source = &self.scope.settings.sources[self.inputs.usages[protocols[first].origin.usage].source];
             let choose = source.versions.as_ref().map(|versions| &versions.choose);
             let versions: Vec<_> = group.iter().map(|index| protocols[*index].version.as_ref()).collect();
             let chosen = select_version(&versions, choose).map(|chosen| group[chosen]);
@@ -336,31 +330,26 @@ impl Assembler<'_> {
     fn reject_version(&mut self, protocol: &Protocol, counted: Option<&Protocol>) {
         let Located { contest, station, region, .. } = &protocol.located;
         let reason = |code| Reason::new(code).text("station", station.as_str());
-        let rank = |version: &Option<Version>| version.as_ref().map(|version| version.rank);
         let version = protocol.version.as_ref().map_or("", |version| version.text.as_str());
         let reason = match counted {
             None => reason(Code::VersionMissing).text("version", version),
-            Some(counted) if counted.version.is_some() && rank(&counted.version) != rank(&protocol.version) => {
+            Some(counted)
+                if let Some(chosen) = &counted.version
+                    && protocol.version.as_ref().is_none_or(|own| own.rank != chosen.rank) =>
+            {
                 let difference = vote_difference(&protocol.votes, &counted.votes);
                 let mut reason = reason(Code::VersionNotCounted).text("version", version);
                 reason.values.push(("difference", Value::Number(difference)));
-                reason
-                    .text("counted", counted.version.as_ref().map_or("", |version| version.text.as_str()))
-                    .text("place", self.format_location(counted.origin))
+                reason.text("counted", &chosen.text).text("place", self.format_location(counted.origin))
             }
             Some(counted) => {
-                let code = match (region, &counted.located.region) {
-                    (Some(rejected_region), Some(counted_region)) if rejected_region != counted_region => {
-                        Code::StationInTwoRegions
-                    }
-                    _ => Code::StationRepeated,
-                };
-                let reason = reason(code).text("first", self.format_location(counted.origin));
-                match (code, region, &counted.located.region) {
-                    (Code::StationInTwoRegions, Some(rejected_region), Some(counted_region)) => {
-                        reason.text("region", rejected_region.as_str()).text("other", counted_region.as_str())
-                    }
-                    _ => reason,
+                let first = self.format_location(counted.origin);
+                match (region, &counted.located.region) {
+                    (Some(region), Some(other)) if region != other => reason(Code::StationInTwoRegions)
+                        .text("first", first)
+                        .text("region", region.as_str())
+                        .text("other", other.as_str()),
+                    _ => reason(Code::StationRepeated).text("first", first),
                 }
             }
         };
@@ -408,8 +397,8 @@ impl Assembler<'_> {
             let finding = Finding::new(Code::RegionDiffers, Severity::Blocking)
                 .about(self.scope.contest_id(later.located.contest))
                 .station(&later.located.station)
-                .with("region", Value::Text(region.to_string()))
-                .with("register", Value::Text(other.to_string()));
+                .with_text("region", region)
+                .with_text("register", other);
             self.assembled.findings.push(finding);
         }
     }
@@ -418,19 +407,17 @@ impl Assembler<'_> {
     fn fill_in_register(&self, stations: &mut [StationEntry]) {
         let Some(register) = self.scope.register else { return };
         stations.par_iter_mut().for_each(|entry| {
-            let registered = register.station(entry.count.station.as_str());
-            if let Some(on_list) = registered.and_then(|registered| registered.on_list) {
-                let figure = saylau_tally::count::Figure { sum: on_list, stations: 1 };
-                entry.count.count.accounts.get_or_insert(Account::OnList, figure);
+            if let Some(registered) = register.station(entry.count.station.as_str())
+                && let Some(on_list) = registered.on_list
+            {
+                entry.count.count.accounts.get_or_insert(Account::OnList, station_figure(on_list));
             }
         });
     }
 
-    /// Excludes `rows` from the count and reports a single finding at the first row.
+    /// Excludes the non-empty `rows` from the count and reports a single finding at the first row.
     fn reject(&mut self, rows: &[Origin], contest: usize, station: &Id, reason: &Reason) {
-        let findings =
-            rows.first().map(|first| station_finding(self.scope, self.inputs, *first, (contest, station), reason));
-        self.assembled.findings.extend(findings);
+        self.assembled.findings.push(station_finding(self.scope, self.inputs, rows[0], (contest, station), reason));
         self.assembled.aside.extend(set_aside(rows, (contest, station), reason.code));
     }
 

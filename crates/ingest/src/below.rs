@@ -9,9 +9,10 @@ use saylau_manifest::{ElectionFile, FILE, LowerCommission, PartSettings, Setting
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::Folder;
 use saylau_tally::finding::{Code, Finding, Severity, Source};
-use saylau_tally::outcome::Value;
 use saylau_tally::parts::Parts;
 use saylau_tally::text::Id;
+
+use crate::doubts::FindingExt;
 
 /// Validates the keys in `election.toml`, verifies the results that it names, and adds a source to the settings for
 /// each result that is counted.
@@ -67,7 +68,7 @@ pub struct Paper {
 
 /// Creates a finding about the part of `commission`.
 pub fn finding(code: Code, severity: Severity, commission: &LowerCommission) -> Finding {
-    Finding::new(code, severity).with("part", Value::Text(commission.part.to_string()))
+    Finding::new(code, severity).with_text("part", &commission.part)
 }
 
 /// The [`OpenSigned`] of a caller that cannot verify signatures.

@@ -3,8 +3,6 @@
 //! Each line states the old figure. A mismatch means that the correction was written for different data, and nothing
 //! can be counted until that is resolved. An invalid correction is therefore always an error rather than a finding.
 
-use std::collections::BTreeSet;
-
 use jiff::civil::Date;
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::correction::{Corrected, Correction};
@@ -49,6 +47,10 @@ impl InvalidCorrection {
         Self { column, message, help: None }
     }
 
+    fn missing(column: usize) -> Self {
+        Self::at(column, msg!("correction-field-missing", column = COLUMNS[column]))
+    }
+
     fn help(self, help: Message) -> Self {
         Self { help: Some(help), ..self }
     }
@@ -67,13 +69,12 @@ pub(crate) fn apply(
     let mut corrections = Vec::new();
     while let Some(row) = sheet.next_row()? {
         let (place, malformed) = (row.place, row.malformed);
-        let cell = |column: Option<usize>| column.map(|column| String::from_utf8_lossy(row.cell(column)).into_owned());
-        let cells = columns.map(|column| cell(column).unwrap_or_default());
+        let cells = columns
+            .map(|column| column.map_or_default(|column| String::from_utf8_lossy(row.cell(column)).into_owned()));
         if let Some(malformed) = malformed {
             return Err(sheet.bad_row(place, malformed));
         }
-        let line = place.line;
-        let correction = apply_row(scope, assembled, unreadable, &cells, line);
+        let correction = apply_row(scope, assembled, unreadable, &cells, place.line);
         corrections.push(correction.map_err(|invalid| to_error(&sheet, place, columns[invalid.column], invalid))?);
     }
     Ok(corrections)
@@ -100,8 +101,7 @@ fn resolve_columns(sheet: &Sheet) -> Result<[Option<usize>; 9], Error> {
                 .help(help_text));
         }
     }
-    let used: BTreeSet<usize> = columns.iter().copied().flatten().collect();
-    match (0..sheet.headers().len()).find(|column| !used.contains(column)) {
+    match (0..sheet.headers().len()).find(|column| !columns.contains(&Some(*column))) {
         Some(unknown) => Err(Error::new(ErrorKind::Setting, sheet.path(), msg!("unknown-column"))
             .spot(sheet.header_spot(unknown))
             .help(help_text)),
@@ -123,8 +123,7 @@ fn apply_row(
         .map_err(|_| InvalidCorrection::at(0, msg!("invalid-date", date)).help(msg!("hint-date-format")))?;
     let parse_text = |column: usize, text: &str| match text {
         text if !text.chars().any(char::is_alphanumeric) => {
-            Err(InvalidCorrection::at(column, msg!("correction-field-missing", column = COLUMNS[column]))
-                .help(msg!("hint-author-and-reason")))
+            Err(InvalidCorrection::missing(column).help(msg!("hint-author-and-reason")))
         }
         text if text.contains(char::is_control) => {
             Err(InvalidCorrection::at(column, msg!("field-control-character", column = COLUMNS[column])))
@@ -234,26 +233,17 @@ fn find_station<'a>(
         let in_constituency = constituency.is_empty() || entry.count.constituency.as_str() == constituency;
         (station.is_empty() || entry.count.station.as_str() == station) && in_constituency
     };
-    match entries.iter().filter(|entry| is_match(entry)).count() {
-        1 => {}
-        0 if constituency.is_empty() => {
+    let mut matches = (0..entries.len()).filter(|index| is_match(&entries[*index]));
+    Err(match (matches.next(), matches.next()) {
+        (Some(only), None) => return Ok(&mut entries[only]),
+        (None, _) if constituency.is_empty() => {
             let known = entries.iter().map(|entry| entry.count.station.as_str()).collect();
-            return Err(unknown_name_error(4, &msg!("noun-counted-station"), station, known));
+            unknown_name_error(4, &msg!("noun-counted-station"), station, known)
         }
-        0 => {
-            return Err(InvalidCorrection::at(8, msg!("station-not-in-constituency", station, constituency)));
-        }
-        _ if station.is_empty() => {
-            return Err(InvalidCorrection::at(4, msg!("correction-field-missing", column = COLUMNS[4]))
-                .help(msg!("hint-name-station")));
-        }
-        _ => {
-            return Err(
-                InvalidCorrection::at(4, msg!("station-ambiguous", station)).help(msg!("hint-add-constituency-column"))
-            );
-        }
-    }
-    entries.iter_mut().find(|entry| is_match(entry)).ok_or_else(|| InvalidCorrection::at(4, msg!("station-not-found")))
+        (None, _) => InvalidCorrection::at(8, msg!("station-not-in-constituency", station, constituency)),
+        _ if station.is_empty() => InvalidCorrection::missing(4).help(msg!("hint-name-station")),
+        _ => InvalidCorrection::at(4, msg!("station-ambiguous", station)).help(msg!("hint-add-constituency-column")),
+    })
 }
 
 /// Returns the options on a constituency's ballot paper.
@@ -326,7 +316,7 @@ fn set_figure(entry: &mut StationEntry, figure: &Corrected, options: &[BallotOpt
             }
         }
         (Corrected::Account(account), Some(sum)) => {
-            count.accounts.insert(*account, saylau_tally::count::Figure { sum, stations: 1 });
+            count.accounts.insert(*account, unstated::station_figure(sum));
         }
         (Corrected::Account(account), None) => {
             count.accounts.remove(account);

@@ -46,7 +46,7 @@ fn validate(file: &ElectionFile, contest: &Contest, stated: &StatedLists) -> Res
     let options = || contest.constituencies.iter().flat_map(|paper| &paper.options);
     let unknown_name = |name: &Spanned<String>| {
         let meant = did_you_mean(name.get_ref(), options().map(|option| option.name.get(Language::English)));
-        let error = file.error_at(name.span(), msg!("option-name-not-found", name = name.get_ref()));
+        let error = file.invalid(name, msg!("option-name-not-found", name = name.get_ref()));
         error.help(msg!("hint-spell-as-ballot", meant))
     };
     if let Some(name) = stated.others.iter().find(|name| !options().any(|option| is_others(option, name.get_ref()))) {
@@ -63,7 +63,7 @@ fn validate(file: &ElectionFile, contest: &Contest, stated: &StatedLists) -> Res
             return Err(unknown_name(name));
         }
         if !lists.into_iter().all(|list| seen.insert(list)) {
-            return Err(file.error_at(name.span(), msg!("list-threshold-twice", name = name.get_ref())));
+            return Err(file.invalid(name, msg!("list-threshold-twice", name = name.get_ref())));
         }
     }
     Ok(())

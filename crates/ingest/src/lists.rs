@@ -16,12 +16,12 @@ pub(crate) fn apply(file: &ElectionFile, election: &mut Election) -> Result<Vec<
         let papers = contests.flat_map(|entry| &mut entry.constituencies).filter(|paper| paper.id == *constituency);
         let Some(list) = papers.flat_map(|paper| &mut paper.options).find(|entry| entry.id == *option) else {
             let message = msg!("list-not-on-ballot", option);
-            return Err(file.error_at(spanned.span(), message));
+            return Err(file.invalid(spanned, message));
         };
         let length = names.len() as u64;
         if let Some(stated) = list.candidates.replace(length).filter(|stated| *stated != length) {
             let message = msg!("list-length-mismatch", option, stated, length);
-            return Err(file.error_at(spanned.span(), message).help(msg!("hint-correct-number")));
+            return Err(file.invalid(spanned, message).help(msg!("hint-correct-number")));
         }
         lists.push(spanned.get_ref().clone());
     }

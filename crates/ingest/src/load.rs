@@ -22,12 +22,12 @@ use saylau_tally::replacement::EarlierResults;
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Text};
 
-use crate::assemble::{Assembled, SourceGroup, StationEntry, assemble, place};
+use crate::assemble::{Assembled, SourceGroup, assemble};
 use crate::below::Signed;
 use crate::described::Described;
 use crate::doubts::{
-    alike, assumptions, calendar, cells, completeness, cross_check, dates, duplicates, expected, impossible, invalid,
-    lines, skipped, truncation, uncounted,
+    FindingExt, alike, assumptions, calendar, cells, completeness, cross_check, dates, duplicates, expected,
+    impossible, invalid, lines, skipped, truncation, uncounted,
 };
 use crate::grouped::{Digests, DraftHints};
 use crate::inputs::{Inputs, RowCounts};
@@ -39,9 +39,7 @@ use crate::scope::Scope;
 use crate::{
     annulments, corrections, described, list_settings, lists, premises, register, secrecy, unstated, withdrawals,
 };
-use saylau_manifest::{
-    Constituencies, ContestSelector, ElectionFile, FILE, Layout, Purpose, RegisterSettings, Settings,
-};
+use saylau_manifest::{Constituencies, ContestSelector, ElectionFile, FILE, Layout, Purpose, Settings};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::{Bytes, Folder, digest};
 
@@ -182,7 +180,8 @@ fn run_pipeline(
     let rows: Vec<RowCounts> = readings.iter().map(|reading| row_counts(reading, &mut mappings)).collect();
     let columns: Vec<_> = readings.iter().map(|reading| reading.mapping.clone()).collect();
     let ranked = ranked_contests(&scope, &inputs, &readings);
-    findings.extend(skipped::findings(&inputs, &readings));
+    findings
+        .extend(readings.iter().filter_map(|reading| skipped::finding(inputs.path(reading.usage), &reading.skipped)));
     let unused = unused::merge_across_files(&scope, &inputs, &readings);
     findings.extend(selection::findings(&inputs, &readings));
     let selected: Vec<_> = readings.iter_mut().map(|reading| reading.selected.take()).collect();
@@ -192,7 +191,7 @@ fn run_pipeline(
     check_row_accounting(&inputs, &rows, &assembled)?;
     unstated::fill_in_present(&scope, &mut assembled)?;
     findings.extend(unstated::add_blank_to_invalid(&scope, &mut assembled));
-    let mut corrections = apply_corrections(folder, file, &scope, &mut assembled, &mut unreadable, &mut sources)?;
+    let mut corrections = apply_corrections(folder, &scope, &mut assembled, &mut unreadable, &mut sources)?;
     totals.retain(|total| unreadable.is_empty() && !total.is_resolved_by(corrections.as_deref().unwrap_or_default()));
     findings.extend(totals.into_iter().map(|total| total.finding).chain(assembled.findings.drain(..)));
     findings.extend(unreadable.into_iter().map(|cell| cell.finding));
@@ -231,7 +230,7 @@ fn run_pipeline(
     findings.extend(invalid::check(&scope, &election, &counts, &filled));
     premises::check(&scope, &election, &first_counts, &mut findings);
     findings.extend(uncounted::findings(&unused, &settings, &election, &first_counts));
-    let acceptances = validated_acceptances(file, &settings.acceptances, &findings)?;
+    let acceptances = validated_acceptances(&scope, &findings)?;
     let expected = expected::expected(&scope, &election, &counts, &findings, &acceptances);
     findings.extend(assumptions::findings(&scope, &election, &expected));
     findings.extend(sources.iter().flat_map(|source| assumptions::workbook_warnings(folder, source, file.extra())));
@@ -286,12 +285,16 @@ fn annul_and_fill_in(
     let corrections = corrections.as_mut().unwrap_or(&mut none);
     // A cross-check source confirms the first vote, so it is compared before any station is taken out.
     let has_annulments = !scope.file.extra().annulments.is_empty();
-    findings.extend(has_annulments.then(|| cross_check::compare(scope, inputs, assembled)).into_iter().flatten());
+    if has_annulments {
+        findings.extend(cross_check::compare(scope, inputs, assembled));
+    }
     let annulled = annulments::apply(scope, inputs, assembled, corrections)?;
     annulments::drop_findings(scope, inputs, &annulled, findings);
     let filled = unstated::fill_in_invalid(scope, assembled, corrections);
     findings.extend(protocol_contradictions(scope, inputs, assembled)?);
-    findings.extend((!has_annulments).then(|| cross_check::compare(scope, inputs, assembled)).into_iter().flatten());
+    if !has_annulments {
+        findings.extend(cross_check::compare(scope, inputs, assembled));
+    }
     Ok((annulled, filled))
 }
 
@@ -312,10 +315,13 @@ fn load_register(
     (mappings, sources, findings): (&mut Mappings, &mut Vec<Source>, &mut Vec<Finding>),
 ) -> Result<Option<register::Register>, Error> {
     let Some(register_settings) = &settings.register else { return Ok(None) };
-    let bytes = read_register(folder, file, register_settings, options)?;
+    let name = &register_settings.file;
+    folder.input(name.get_ref()).map_err(|error| error.spot_in(file, name.span()))?;
+    let bytes = folder.read_text(name.get_ref(), &options.with_limit(&register_settings.opening))?;
     let read = register::read(&Scope::new(settings, file, None), register_settings, &bytes)?;
+    let rows = read.register.stations.len() as u64;
     let mappings = vec![mappings.insert(Arc::new(read.mapping))];
-    sources.push(Source { rows_skipped: read.skipped.rows, mappings, ..source(&bytes, read.rows, 0) });
+    sources.push(Source { rows_skipped: read.skipped.rows, mappings, ..source(&bytes, rows, 0) });
     findings.extend(skipped::finding(&bytes.path, &read.skipped));
     Ok(Some(read.register))
 }
@@ -353,31 +359,18 @@ fn require_votes_each(scope: &Scope, inputs: &Inputs, readings: &[SourceRows]) -
     }
 }
 
-/// Reads the register file; if it is missing, the error points at the setting that names it.
-fn read_register(
-    folder: &Folder,
-    file: &ElectionFile,
-    settings: &RegisterSettings,
-    options: &Options,
-) -> Result<Bytes, Error> {
-    let name = &settings.file;
-    folder.input(name.get_ref()).map_err(|error| error.spot_in(file, name.span()))?;
-    folder.read_text(name.get_ref(), &options.with_limit(&settings.opening))
-}
-
 /// Applies the corrections file, if there is one, to the counted stations and adds it to `sources`.
 fn apply_corrections(
     folder: &Folder,
-    file: &ElectionFile,
     scope: &Scope,
     assembled: &mut Assembled,
     unreadable: &mut Vec<corrections::UnreadableCell>,
     sources: &mut Vec<Source>,
 ) -> Result<Option<Vec<Correction>>, Error> {
     let Some(name) = &scope.settings.corrections else { return Ok(None) };
-    let bytes = folder.read(name.get_ref()).map_err(|error| error.spot_in(file, name.span()))?;
+    let bytes = folder.read(name.get_ref()).map_err(|error| error.spot_in(scope.file, name.span()))?;
     let applied = corrections::apply(scope, &bytes, assembled, unreadable)?;
-    sources.push(source(&bytes, u64::try_from(applied.len()).unwrap_or(u64::MAX), 0));
+    sources.push(source(&bytes, applied.len() as u64, 0));
     Ok(Some(applied))
 }
 
@@ -485,7 +478,7 @@ fn protocol_contradictions(scope: &Scope, inputs: &Inputs, assembled: &Assembled
                 if *group != SourceGroup::Count {
                     finding = as_check_finding(&finding);
                 }
-                finding.place = entry.origin().map(|origin| place(inputs, origin));
+                finding.place = entry.place(inputs);
                 findings.push(finding.about(scope.contest_id(*contest)).station(&entry.count.station));
             }
         }
@@ -502,8 +495,8 @@ fn as_check_finding(contradiction: &Finding) -> Finding {
     };
     let figures = contradiction.values.iter().filter_map(figure).collect::<Vec<_>>().join(", ");
     Finding::new(Code::CheckContradictsItself, contradiction.severity)
-        .with("relation", Value::Text(contradiction.code.clone()))
-        .with("figures", Value::Text(figures))
+        .with_text("relation", &contradiction.code)
+        .with_text("figures", figures)
 }
 
 /// Builds the result's entry for a file, with its digest and row counts.
@@ -524,8 +517,7 @@ fn take_counts(scope: &Scope, assembled: &mut Assembled) -> Vec<ContestCount> {
     let contests = scope.settings.election.contests.iter().enumerate();
     contests
         .map(|(index, contest)| {
-            let entries: Vec<StationEntry> =
-                assembled.stations.remove(&(SourceGroup::Count, index)).unwrap_or_default();
+            let entries = assembled.stations.remove(&(SourceGroup::Count, index)).unwrap_or_default();
             let mut stations: Vec<_> = entries.into_iter().map(|entry| entry.count).collect();
             // `collect` reused the allocation of the entries, which are larger.
             stations.shrink_to_fit();
@@ -546,10 +538,9 @@ fn complete_election(scope: &Scope, counts: &[ContestCount], annulments: Vec<Vec
     if election.regions.is_empty() {
         let listed = election.contests.iter().flat_map(|contest| &contest.constituencies);
         let listed = listed.filter_map(|constituency| constituency.region.as_ref());
-        let mut found: BTreeSet<&Id> = listed.collect();
-        found.extend(counts.iter().flat_map(completeness::regions));
-        let regions = sort_naturally(found);
-        election.regions = regions.into_iter().map(|id| Region { name: Text::same(id.as_str()), id }).collect();
+        let found = listed.chain(counts.iter().flat_map(|count| completeness::regions(&count.stations))).collect();
+        election.regions =
+            sort_naturally(found).into_iter().map(|id| Region { name: Text::same(id.as_str()), id }).collect();
     }
     election
 }
@@ -581,6 +572,20 @@ fn common_region(count: &ContestCount, constituency: &Id) -> Option<Id> {
     stations.all(|station| station.region.as_ref() == Some(first)).then(|| first.clone())
 }
 
+/// Returns the acceptances, or an error if one matches no finding. This prevents stale acceptances from going
+/// unnoticed.
+fn validated_acceptances(scope: &Scope, findings: &[Finding]) -> Result<Vec<Acceptance>, Error> {
+    let mut acceptances = Vec::new();
+    for (span, acceptance) in &scope.settings.acceptances {
+        if !findings.iter().any(|finding| acceptance.covers(finding)) {
+            let error = scope.file.error_at(span.clone(), msg!("acceptance-unmatched", code = acceptance.code));
+            return Err(error.help(msg!("hint-remove-acceptance")));
+        }
+        acceptances.push(acceptance.clone());
+    }
+    Ok(acceptances)
+}
+
 fn sort_naturally(ids: BTreeSet<&Id>) -> Vec<Id> {
     let mut ids: Vec<Id> = ids.into_iter().cloned().collect();
     ids.compact_sort_by(|a, b| saylau_sources::natural::natural(a.as_str(), b.as_str()));
@@ -589,31 +594,10 @@ fn sort_naturally(ids: BTreeSet<&Id>) -> Vec<Id> {
 
 fn sort_findings(findings: &mut [Finding]) {
     let key = |finding: &Finding| {
-        let place = finding.place.clone();
-        let (file, line) = place.as_ref().map_or((None, 0), |place| (Some(place.file.clone()), place.line));
-        let column = place.and_then(|place| place.column);
-        (file, line, finding.code.clone(), column, finding.contest.clone(), finding.station.clone())
+        let Finding { place, code, contest, station, .. } = finding;
+        let line = place.as_ref().map(|place| (place.file.clone(), place.line));
+        (line, code.clone(), place.as_ref().and_then(|place| place.column), contest.clone(), station.clone())
     };
     // The sort is stable, and the order in which findings are produced depends only on the input files.
     findings.sort_by_cached_key(key);
-}
-
-/// Returns the acceptances, or an error if one matches no finding. This prevents stale acceptances from going
-/// unnoticed.
-fn validated_acceptances(
-    file: &ElectionFile,
-    acceptances: &[(std::ops::Range<usize>, Acceptance)],
-    findings: &[Finding],
-) -> Result<Vec<Acceptance>, Error> {
-    acceptances
-        .iter()
-        .map(|(span, acceptance)| {
-            if findings.iter().any(|finding| acceptance.covers(finding)) {
-                return Ok(acceptance.clone());
-            }
-            Err(file
-                .error_at(span.clone(), msg!("acceptance-unmatched", code = acceptance.code))
-                .help(msg!("hint-remove-acceptance")))
-        })
-        .collect()
 }

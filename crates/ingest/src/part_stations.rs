@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 
 use rustc_hash::FxHashMap;
 use saylau_tally::count::Count;
-use saylau_tally::finding::{Code, Place, Severity};
-use saylau_tally::outcome::Value;
+use saylau_tally::finding::{Code, Severity};
 use saylau_tally::parts::PartRow;
 use saylau_tally::text::Id;
 
-use crate::assemble::{Assembled, SourceGroup};
+use crate::assemble::{Assembled, SourceGroup, place};
 use crate::below::finding;
+use crate::doubts::FindingExt;
 use crate::inputs::Inputs;
 use crate::readers::source_rows::{SetAsideRow, SourceRows};
 use crate::scope::{Located, Scope};
@@ -40,12 +40,10 @@ pub(crate) fn reject_shared_stations(scope: &Scope, inputs: &Inputs, readings: &
                 return true;
             };
             let shared = finding(Code::StationInTwoParts, Severity::Blocking, part.commission)
-                .at(Place { file: inputs.path(*usage).to_owned(), line: origin.place.line, column: None })
+                .at(place(inputs, origin))
                 .about(scope.contest_id(*contest))
-                .station(station);
-            findings.push(
-                shared.with("station", Value::Text(station.to_string())).with("other", Value::Text(other.to_string())),
-            );
+                .for_station(station);
+            findings.push(shared.with_text("other", other));
             let about = (Some(*contest), Some(station.clone()));
             aside.push(SetAsideRow { origin, code: Code::StationRepeated, about, row: None });
             false

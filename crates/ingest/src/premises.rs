@@ -5,8 +5,8 @@ use saylau_tally::count::ContestCount;
 use saylau_tally::election::Election;
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::law::Edition;
-use saylau_tally::outcome::Value;
 
+use crate::doubts::FindingExt;
 use crate::doubts::controls::{self, Reconciled};
 use crate::scope::Scope;
 
@@ -35,7 +35,7 @@ fn premises_note(scope: &Scope, reconciled: Reconciled) -> Option<Finding> {
     let paper = if is_assumed || is_found { "as-found" } else { "given" };
     let values = [("columns", columns), ("ballot_paper", paper), ("ballots", ballots)];
     let note = Finding::new(Code::RestsOn, Severity::Note);
-    Some(values.into_iter().fold(note, |note, (key, text)| note.with(key, Value::Text(text.to_owned()))))
+    Some(values.into_iter().fold(note, |note, (key, text)| note.with_text(key, text)))
 }
 
 impl Scope<'_> {

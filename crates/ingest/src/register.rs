@@ -91,12 +91,10 @@ impl InvalidRow {
     }
 }
 
-/// The parsed register, with its row counts and column mapping.
+/// The parsed register, with its skipped rows and column mapping.
 pub(crate) struct LoadedRegister {
     /// The register.
     pub register: Register,
-    /// The number of data rows.
-    pub rows: u64,
     /// The skipped rows.
     pub skipped: Skipped,
     /// The column mapping that was used.
@@ -113,33 +111,23 @@ pub(crate) fn read(scope: &Scope, settings: &RegisterSettings, bytes: &Bytes) ->
     let (stations, index) = (Vec::with_capacity(lines), HashMap::with_capacity(lines));
     let mut register = Register { path: sheet.path().to_owned(), stations, index };
     let mut name = String::new();
-    let mut rows = 0;
     while let Some(row) = sheet.next_row()? {
-        rows += 1;
         let place = row.place;
         let previous_region = register.stations.last().and_then(|previous| previous.region.clone());
-        let registered = require_well_formed(&row)
-            .and_then(|()| parse_station_name(&columns, &row, &mut name))
-            .and_then(|()| match register.index.get(name.as_str()) {
-                Some(&first) => {
-                    let line = register.stations[first].place.0;
-                    let message = msg!("station-already-listed", name, line);
-                    Err(InvalidRow::at(columns.station[0], message))
-                }
-                None => parse_station(scope, &columns, &row, &name, previous_region.as_ref()),
-            })
-            .map_err(|invalid| {
-                Error::new(ErrorKind::Register, sheet.path(), invalid.message).spot(sheet.spot(place, invalid.column))
-            })?;
+        let parsed = parse_station_name(&columns, &row, &mut name).and_then(|()| match register.station(&name) {
+            Some(first) => {
+                Err(InvalidRow::at(columns.station[0], msg!("station-already-listed", name, line = first.place.0)))
+            }
+            None => parse_station(scope, &columns, &row, &name, previous_region.as_ref()),
+        });
+        let registered = parsed.map_err(|invalid| {
+            Error::new(ErrorKind::Register, sheet.path(), invalid.message).spot(sheet.spot(place, invalid.column))
+        })?;
         register.index.insert(registered.station.clone(), register.stations.len());
         let place = sheet.line_and_column(place, columns.station.first().copied());
         register.stations.push(RegisteredStation { place, ..registered });
     }
-    Ok(LoadedRegister { register, rows, skipped: sheet.skipped(), mapping })
-}
-
-fn require_well_formed(row: &Row) -> Result<(), InvalidRow> {
-    row.malformed.map_or(Ok(()), |malformed| Err(InvalidRow { column: None, message: malformed.to_message() }))
+    Ok(LoadedRegister { register, skipped: sheet.skipped(), mapping })
 }
 
 fn resolve_columns(scope: &Scope, settings: &RegisterSettings, sheet: &Sheet) -> Result<RegisterColumns, Error> {
@@ -170,7 +158,11 @@ fn resolve_columns(scope: &Scope, settings: &RegisterSettings, sheet: &Sheet) ->
     })
 }
 
+/// Reads the name of the station into `name`. Fails if the row is malformed.
 fn parse_station_name(columns: &RegisterColumns, row: &Row, name: &mut String) -> Result<(), InvalidRow> {
+    if let Some(malformed) = row.malformed {
+        return Err(InvalidRow { column: None, message: malformed.to_message() });
+    }
     name.clear();
     for (index, &column) in columns.station.iter().enumerate() {
         if row.cell(column).is_empty() {

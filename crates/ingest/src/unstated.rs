@@ -26,8 +26,7 @@ pub(crate) fn fill_in_present(scope: &Scope, assembled: &mut Assembled) -> Resul
             // Splitting the number among several stations would publish figures that were never reported.
             if stations.next().is_some() {
                 let message = msg!("present-several-stations", constituency);
-                let help = msg!("hint-single-station");
-                return Err(scope.file.error_at(span.clone(), message).help(help));
+                return Err(scope.file.error_at(span.clone(), message).help(msg!("hint-single-station")));
             }
             let stated = sitting.count.count.accounts.get_or_insert(Account::Present, station_figure(*present)).sum;
             if stated != *present {
@@ -116,6 +115,7 @@ pub fn ballots_cast(count: &Count, votes_each: u64) -> u64 {
     })
 }
 
-fn station_figure(sum: u64) -> Figure {
+/// Returns a figure that one station reported.
+pub(crate) fn station_figure(sum: u64) -> Figure {
     Figure { sum, stations: 1 }
 }

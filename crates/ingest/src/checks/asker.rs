@@ -1,5 +1,7 @@
 //! Collects questions, except those that the user has answered.
 
+use std::fmt::Display;
+
 use saylau_i18n::message::{Message, msg};
 
 use super::Check;
@@ -38,6 +40,16 @@ pub(crate) fn listed<'v>(values: impl IntoIterator<Item = &'v str>) -> Message {
         None => msg!("quoted", text = value),
     };
     joined(distinct.into_iter().enumerate().map(quote), ", ")
+}
+
+/// Returns the answer that is given by one option.
+pub(super) fn with_option(name: &'static str, value: impl Display, meaning: Message) -> Answer {
+    Answer::new([Argument::new(name, value)], meaning)
+}
+
+/// Returns the answer that skips the rows with `value` in `column`.
+pub(super) fn skip_rows(table: &Table, column: usize, value: &str) -> Answer {
+    Answer::new([table.skip_option(column, value)], msg!("choice-skip-rows"))
 }
 
 /// Returns the entry of `confirmed` that says that a column is not needed.
@@ -140,8 +152,13 @@ impl Asker {
         meaning: Message,
     ) {
         let entry = if subject.is_empty() { check.code().to_owned() } else { format!("{}={subject}", check.code()) };
-        let confirmation = Answer::new([Argument::new("confirm", &entry)], meaning);
+        let confirmation = with_option("confirm", &entry, meaning);
         self.ask_unless(entry, check, place, text, answers.into_iter().chain([confirmation]));
+    }
+
+    /// Returns the answer that leaves `table` out, if there are other tables.
+    pub(super) fn skip_table(&self, table: &Table) -> Option<Answer> {
+        self.has_several_tables.then(|| Answer::new([table.skip_table()], msg!("choice-table-without-votes")))
     }
 
     pub(crate) fn len(&self) -> usize {

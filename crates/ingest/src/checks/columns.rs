@@ -3,6 +3,7 @@
 use saylau_i18n::message::{Message, msg};
 use saylau_tally::count::Account;
 
+use super::asker::skip_rows;
 use super::{Asker, Check, column_subject, listed};
 use crate::import::cells::{days, figure, is_nothing, mark};
 use crate::import::contests::is_contender;
@@ -41,8 +42,17 @@ pub(crate) fn is_descriptive(table: &Table, column: usize) -> bool {
     }
 }
 
-fn ignore(table: &Table, columns: &[usize]) -> Answer {
-    Answer::new([table.column_option(Role::None, columns)], msg!("choice-not-needed"))
+/// Returns the answer that gives `columns` a role.
+fn assign(table: &Table, role: Role, columns: &[usize], meaning: Message) -> Answer {
+    Answer::new([table.column_option(role, columns)], meaning)
+}
+
+fn all_candidates(table: &Table, columns: &[usize]) -> Answer {
+    assign(table, Role::Option, columns, msg!("choice-all-candidates"))
+}
+
+fn ignore(table: &Table, column: usize) -> Answer {
+    assign(table, Role::None, &[column], msg!("choice-not-needed"))
 }
 
 /// Shows the columns with samples, and proposes their roles.
@@ -97,35 +107,29 @@ pub(crate) fn ask_for_roles(table: &Table, asker: &mut Asker) {
         .filter(|column| !has_choice && table.filled(*column).len() < table.counted.len())
         .collect();
     for column in repeated.iter().take(4) {
-        answers.push(Answer::new(
-            [option(Role::Choice, &[*column])],
+        answers.push(assign(
+            table,
+            Role::Choice,
+            &[*column],
             msg!("choice-rows-are-ballots", column = table.label(*column)),
         ));
     }
-    answers.extend(
-        (repeated.len() > 1)
-            .then(|| Answer::new([option(Role::Choice, &repeated)], msg!("choice-columns-are-contests"))),
-    );
-    answers.extend((repeated.len() > 1 && repeated.len() == text.len() && figures.is_empty()).then(|| {
-        let meaning = msg!("choice-preference-columns");
-        Answer::new([option(Role::Preference, &repeated)], meaning)
-    }));
-    answers.extend(
-        (has_choice && !figures.is_empty())
-            .then(|| Answer::new([option(Role::None, &figures)], msg!("choice-figures-not-needed"))),
-    );
-    answers.extend(
-        answers
-            .is_empty()
-            .then(|| Answer::new([Argument::placeholder("column", "choice=N")], msg!("choice-choice-column"))),
-    );
-    answers.extend(
-        (table.head.header.is_empty() || !table.head.titles.is_empty())
-            .then(|| Answer::new([Argument::placeholder("header", "N")], msg!("choice-header-line"))),
-    );
-    answers.extend(
-        asker.has_several_tables.then(|| Answer::new([table.skip_table()], msg!("choice-table-without-votes"))),
-    );
+    if repeated.len() > 1 {
+        answers.push(assign(table, Role::Choice, &repeated, msg!("choice-columns-are-contests")));
+        if repeated.len() == text.len() && figures.is_empty() {
+            answers.push(assign(table, Role::Preference, &repeated, msg!("choice-preference-columns")));
+        }
+    }
+    if has_choice && !figures.is_empty() {
+        answers.push(assign(table, Role::None, &figures, msg!("choice-figures-not-needed")));
+    }
+    if answers.is_empty() {
+        answers.push(Answer::new([Argument::placeholder("column", "choice=N")], msg!("choice-choice-column")));
+    }
+    if table.head.header.is_empty() || !table.head.titles.is_empty() {
+        answers.push(Answer::new([Argument::placeholder("header", "N")], msg!("choice-header-line")));
+    }
+    answers.extend(asker.skip_table(table));
     answers.push(Answer::advice(msg!("hint-save-plain-table")));
     let text = if table.head.header.is_empty() {
         msg!("ask-headerless-layout")
@@ -145,7 +149,7 @@ pub(crate) fn ask_which(table: &Table, role: Role, rivals: &[usize], asker: &mut
             msg!("choice-only", column = table.label(*column)),
         )
     };
-    let all = (role != Role::Weight).then(|| Answer::new([table.column_option(role, rivals)], msg!("choice-add-up")));
+    let all = (role != Role::Weight).then(|| assign(table, role, rivals, msg!("choice-add-up")));
     let text = msg!(
         "ask-role-column",
         columns = listed(rivals.iter().map(|column| table.headers[*column].as_str())),
@@ -167,11 +171,8 @@ pub(crate) fn ask_about_total(table: &Table, column: usize, (votes, ballots): (&
     );
     let answers = [
         Answer::advice(msg!("hint-correct-file")),
-        Answer::new(
-            [table.column_option(Role::Account(Account::InBoxes), &[column])],
-            msg!("choice-total-includes-invalid"),
-        ),
-        ignore(table, &[column]),
+        assign(table, Role::Account(Account::InBoxes), &[column], msg!("choice-total-includes-invalid")),
+        ignore(table, column),
     ];
     asker.ask(Check::TotalDiffers, table.place(table.counted.nth(row)), text, answers);
 }
@@ -191,7 +192,7 @@ fn is_sum_of_first<'f>(total: &[u128], parts: impl IntoIterator<Item = &'f Vec<u
 /// Asks about columns that were treated as candidates only because nothing else explains their figures.
 pub(crate) fn check_candidates(table: &Table, asker: &mut Asker) {
     let options = table.columns(Role::Option);
-    let as_candidates = Answer::new([table.column_option(Role::Option, &options)], msg!("choice-all-candidates"));
+    let as_candidates = all_candidates(table, &options);
     let all = sums(table, &options);
     let columns: Vec<Vec<u128>> = options.iter().map(|column| figures(table, *column)).collect();
     for (index, &column) in options.iter().enumerate() {
@@ -201,6 +202,7 @@ pub(crate) fn check_candidates(table: &Table, asker: &mut Asker) {
         let is_sum = options.len() > 2
             && (own.iter().zip(&all).all(|(own, all)| 2 * own == *all) || (own.len() > 1 && sums_neighbours()))
             && own.iter().any(|figure| figure % 10 != 0);
+        let ask_candidate = || (msg!("ask-column-candidate", column = table.label(column)), None);
         let (text, role) = match words::match_header(header) {
             _ if !table.is_inferred[column] || asker.is_confirmed_name(header) => continue,
             _ if is_sum => (msg!("ask-sum-column", column = table.label(column)), Some(Role::Account(Account::Valid))),
@@ -212,27 +214,25 @@ pub(crate) fn check_candidates(table: &Table, asker: &mut Asker) {
                     || role.is_place()
                     || (role == Role::Votes && header.ends_with(char::is_numeric)) =>
             {
-                (msg!("ask-column-candidate", column = table.label(column)), None)
+                ask_candidate()
             }
             _ if !header.contains(char::is_alphanumeric)
                 || words::is(header, "way")
                 || words::has_any(header, &["part-of", "uncounted"]) =>
             {
-                (msg!("ask-column-candidate", column = table.label(column)), None)
+                ask_candidate()
             }
             _ if table.headers[..column].contains(header) => {
                 (msg!("ask-duplicate-header", column = table.label(column)), None)
             }
             _ => continue,
         };
-        let stated = role.map(|role| {
-            Answer::new([table.column_option(role, &[column])], msg!("choice-is-figure", likely = role.name()))
-        });
+        let stated = role.map(|role| assign(table, role, &[column], msg!("choice-is-figure", likely = role.name())));
         asker.ask(
             Check::Reading,
             table.header_place(),
             text,
-            stated.into_iter().chain([as_candidates.clone(), ignore(table, &[column])]),
+            stated.into_iter().chain([as_candidates.clone(), ignore(table, column)]),
         );
     }
 }
@@ -268,10 +268,7 @@ pub(crate) fn check_groups(table: &Table, is_proven: bool, asker: &mut Asker) {
         pair.into_iter().flatten().map(|column| table.headers[*column].as_str()).collect()
     };
     if !grouped.is_empty() {
-        let answers = [
-            Answer::new([table.column_option(Role::Option, &options)], msg!("choice-all-candidates")),
-            Answer::advice(msg!("hint-save-one-contest")),
-        ];
+        let answers = [all_candidates(table, &options), Answer::advice(msg!("hint-save-one-contest"))];
         let text = msg!("ask-grouped-headers", headers = listed(grouped));
         asker.ask(Check::Reading, table.header_place(), text, answers);
     }
@@ -279,14 +276,13 @@ pub(crate) fn check_groups(table: &Table, is_proven: bool, asker: &mut Asker) {
 
 /// Asks about ballots that may be totals, and about marks that may be answers or may lack a candidate.
 pub(crate) fn check_ballots(table: &Table, asker: &mut Asker) {
-    let answer = |role, columns: &[usize], meaning| Answer::new([table.column_option(role, columns)], meaning);
     let options = table.columns(Role::Option);
     let figures = table.columns_where(|role| matches!(role, Role::Account(_)));
     if let Some(&column) =
         figures.first().filter(|_| !table.has(Role::Ballot) && options.is_empty() && are_rows_distinct(table))
     {
         let text = msg!("ask-votes-column", column = table.label(column));
-        let answers = [answer(Role::Votes, &[column], msg!("choice-yes")), ignore(table, &[column])];
+        let answers = [assign(table, Role::Votes, &[column], msg!("choice-yes")), ignore(table, column)];
         asker.ask(Check::Reading, table.head.name.clone(), text, answers);
     }
     if !options.iter().any(|column| table.is_inferred[*column]) {
@@ -312,7 +308,7 @@ pub(crate) fn check_ballots(table: &Table, asker: &mut Asker) {
         let mut all = [&options[..], &[column]].concat();
         all.sort_unstable();
         all.dedup();
-        let answers = [answer(Role::Option, &all, msg!("choice-all-candidates")), ignore(table, &[column])];
+        let answers = [all_candidates(table, &all), ignore(table, column)];
         asker.ask(
             Check::Reading,
             table.header_place(),
@@ -321,10 +317,8 @@ pub(crate) fn check_ballots(table: &Table, asker: &mut Asker) {
         );
     } else if options.iter().any(|column| table.values(*column).iter().any(|value| is_answer(&value.text))) {
         let headers = listed(options.iter().map(|column| table.headers[*column].as_str()));
-        let answers = [
-            answer(Role::Option, &options, msg!("choice-all-candidates")),
-            answer(Role::Choice, &options, msg!("choice-separate-votes")),
-        ];
+        let answers =
+            [all_candidates(table, &options), assign(table, Role::Choice, &options, msg!("choice-separate-votes"))];
         asker.ask(Check::Reading, table.header_place(), msg!("ask-yes-no-columns", headers), answers);
     }
 }
@@ -337,13 +331,13 @@ pub(crate) fn check_strict(table: &Table, request: &Request, asker: &mut Asker) 
         .filter(|column| !table.headers[*column].is_empty() || !table.filled(*column).is_empty())
     {
         let likely = words::header_role(&table.headers[column])
-            .map(|role| Answer::new([table.column_option(role, &[column])], msg!("choice-has-role")));
+            .map(|role| assign(table, role, &[column], msg!("choice-has-role")));
         let text = msg!("strict-needs-role", column = table.label(column));
         asker.ask(
             Check::ColumnUnexplained,
             table.head.name.clone(),
             text,
-            likely.into_iter().chain([ignore(table, &[column])]),
+            likely.into_iter().chain([ignore(table, column)]),
         );
     }
     if request.paper.is_empty() && !request.choices.is_question() {
@@ -364,8 +358,7 @@ pub(crate) fn check_unused(table: &Table, with_figures: bool, asker: &mut Asker)
         let is_figure = table.has_numbers(column);
         if let Some(answer) = likely_votes(table, column) {
             let text = msg!("ask-possible-votes", column = table.label(column), samples = samples(table, column));
-            let (place, answers) =
-                (table.place_of(column, |cell| !cell.is_empty()), [answer, ignore(table, &[column])]);
+            let (place, answers) = (table.place_of(column, |cell| !cell.is_empty()), [answer, ignore(table, column)]);
             asker.ask_unless(column_subject(table, column), Check::ColumnUnexplained, place, text, answers);
             continue;
         }
@@ -394,7 +387,7 @@ pub(crate) fn check_unused(table: &Table, with_figures: bool, asker: &mut Asker)
         }
         let question = if is_figure { about_figures(table, column) } else { about_text(table, column, beside_choice) };
         if let Some((text, answers)) = question {
-            let answers = answers.into_iter().chain([ignore(table, &[column])]);
+            let answers = answers.into_iter().chain([ignore(table, column)]);
             let place = is_figure
                 .then(|| failing_sum(table))
                 .flatten()
@@ -415,7 +408,7 @@ fn has_odd_figures(table: &Table, column: usize) -> bool {
 /// Returns how to count an unused column whose header or place suggests votes, whatever the pattern of its cells.
 fn likely_votes(table: &Table, column: usize) -> Option<Answer> {
     let (header, choices) = (&table.headers[column], table.columns(Role::Choice));
-    let answer = |role, columns: &[usize], meaning| Some(Answer::new([table.column_option(role, columns)], meaning));
+    let answer = |role, columns: &[usize], meaning| Some(assign(table, role, columns, meaning));
     if table.shape == Some(Shape::Wide) && has_odd_figures(table, column) {
         let mut options = [table.columns(Role::Option), vec![column]].concat();
         options.sort_unstable();
@@ -447,6 +440,11 @@ fn likely_votes(table: &Table, column: usize) -> Option<Answer> {
     }
 }
 
+/// Returns the columns whose figures are votes.
+pub(super) fn vote_columns(table: &Table) -> Vec<usize> {
+    table.columns_where(|role| matches!(role, Role::Votes | Role::Option))
+}
+
 fn unused_figures(table: &Table) -> Vec<usize> {
     table
         .open_columns()
@@ -457,7 +455,7 @@ fn unused_figures(table: &Table) -> Vec<usize> {
 
 /// Returns the first row in which the unused figures do not add up to the votes, if they do in the first.
 fn failing_sum(table: &Table) -> Option<usize> {
-    let votes = sums(table, &table.columns_where(|role| matches!(role, Role::Votes | Role::Option)));
+    let votes = sums(table, &vote_columns(table));
     let first = votes.iter().zip(sums(table, &unused_figures(table))).position(|(votes, sum)| *votes != sum)?;
     (first > 0 && table.shape != Some(Shape::Ballots)).then(|| table.counted.nth(first))
 }
@@ -467,20 +465,19 @@ fn samples(table: &Table, column: usize) -> Message {
 }
 
 fn about_figures(table: &Table, column: usize) -> Option<(Message, Vec<Answer>)> {
-    let answer = |role, columns: &[usize], meaning| Answer::new([table.column_option(role, columns)], meaning);
     let text = msg!("ask-unassigned-figures", column = table.label(column));
     if table.shape == Some(Shape::Ballots) {
         // Different numbers that are far too large for weights identify their rows.
         let is_code =
             table.values(column).iter().all(|value| figure(&value.text).is_none_or(|figure| figure > 999_999_999));
         let answers = vec![
-            answer(Role::Weight, &[column], msg!("choice-ballot-weights")),
-            answer(Role::Station, &[column], msg!("choice-stations")),
-            answer(Role::Ballot, &[column], msg!("choice-ballot-numbers")),
+            assign(table, Role::Weight, &[column], msg!("choice-ballot-weights")),
+            assign(table, Role::Station, &[column], msg!("choice-stations")),
+            assign(table, Role::Ballot, &[column], msg!("choice-ballot-numbers")),
         ];
         return (!is_code).then_some((text, answers));
     }
-    let votes = table.columns_where(|role| matches!(role, Role::Votes | Role::Option));
+    let votes = vote_columns(table);
 
     let counted = sums(table, &votes);
     let with_invalid = sums(table, &[votes.clone(), table.columns(Role::Account(Account::Invalid))].concat());
@@ -493,14 +490,14 @@ fn about_figures(table: &Table, column: usize) -> Option<(Message, Vec<Answer>)>
     let likely = words::header_role(&table.headers[column])
         .filter(|role| matches!(role, Role::Account(_)))
         .unwrap_or(Role::Account(Account::Invalid));
-    let others =
-        table.columns(likely).into_iter().filter(|_| likely != Role::Account(Account::Invalid)).collect::<Vec<_>>();
-    let replaced = (!others.is_empty()).then(|| table.column_option(Role::None, &others));
+    let others = table.columns(likely);
+    let replaced = (likely != Role::Account(Account::Invalid) && !others.is_empty())
+        .then(|| table.column_option(Role::None, &others));
     let account = Answer::new(
         [table.column_option(likely, &[column])].into_iter().chain(replaced),
         msg!("choice-is-figure", likely = likely.name()),
     );
-    Some((text, vec![answer(role, &further, msg!("choice-further-votes")), account]))
+    Some((text, vec![assign(table, role, &further, msg!("choice-further-votes")), account]))
 }
 
 fn about_text(
@@ -530,16 +527,18 @@ fn about_text(
     let (label, samples) = (table.label(column), samples(table, column));
     if (!is_flag || table.shape == Some(Shape::Long)) && divides {
         let answers = [(Role::Contest, msg!("choice-separate-votes")), (Role::Party, msg!("choice-parties"))];
-        let answers = answers.map(|(role, meaning)| Answer::new([table.column_option(role, &[column])], meaning));
+        let answers = answers.map(|(role, meaning)| assign(table, role, &[column], meaning));
         return Some((msg!("ask-candidate-groups", label, samples), answers.into()));
     }
     let rarest = values.iter().min_by_key(|value| value.rows).filter(|_| is_flag && !has_status)?;
-    let mut answers = vec![Answer::new([table.skip_option(column, &rarest.text)], msg!("choice-skip-rows"))];
+    let mut answers = vec![skip_rows(table, column, &rarest.text)];
     if table.shape == Some(Shape::Ballots) && !rarest.text.is_empty() {
         let spoilt = [Argument::new("invalid", &rarest.text), Argument::new("confirm", column_subject(table, column))];
         answers.push(Answer::new(spoilt, msg!("choice-are-spoilt")));
-        answers.push(Answer::new(
-            [table.column_option(Role::Choice, &[table.columns(Role::Choice), vec![column]].concat())],
+        answers.push(assign(
+            table,
+            Role::Choice,
+            &[table.columns(Role::Choice), vec![column]].concat(),
             msg!("choice-another-contest"),
         ));
     }

@@ -1,14 +1,16 @@
 //! Checks the figures of a count against each other, and against the totals that the files state.
 
-use saylau_i18n::message::msg;
+use saylau_i18n::message::{Message, msg};
 use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::sort::CompactSort;
 
+use super::asker::with_option;
 use super::{Asker, Check};
+use crate::doubts::controls::last_component;
 use crate::import::files::file_name;
 use crate::import::table::Table;
-use crate::import::{Answer, Argument, ImportError, Role, Shape, totals, words};
+use crate::import::{Answer, ImportError, Role, Shape, totals, words};
 use crate::{Loaded, ballots_cast};
 
 pub(super) fn check(loaded: &Loaded, tables: &[Table], asker: &mut Asker) {
@@ -28,7 +30,7 @@ pub(super) fn check(loaded: &Loaded, tables: &[Table], asker: &mut Asker) {
                 ("last", msg!("choice-keep-last")),
                 ("every", msg!("choice-keep-all")),
             ];
-            let answers = answers.map(|(keep, meaning)| Answer::new([Argument::new("keep", keep)], meaning));
+            let answers = answers.map(|(keep, meaning)| with_option("keep", keep, meaning));
             asker.ask(Check::BallotRepeated, place(finding, tables), msg!("ask-repeated-voter"), answers);
         } else if let Some(names) = finding.text("names").filter(|_| finding.code == Code::NamesAlike) {
             let advice = Answer::advice(msg!("hint-spell-consistently"));
@@ -48,11 +50,8 @@ pub(super) fn check(loaded: &Loaded, tables: &[Table], asker: &mut Asker) {
             ask_about_station(station, msg!("ask-sum-station", station), tables, asker);
         }
     }
-    if let [count] = &loaded.counts[..] {
-        tables
-            .iter()
-            .filter(|_| tables.len() == 1)
-            .for_each(|table| check_stated(table, count, loaded.election.contests[0].votes_each, asker));
+    if let ([count], [table]) = (&loaded.counts[..], tables) {
+        check_stated(table, count, loaded.election.contests[0].votes_each, asker);
     }
 }
 
@@ -81,7 +80,7 @@ fn is_round(loaded: &Loaded, finding: &Finding) -> bool {
 
 /// Returns the table, column and location at which a table of totals names a station.
 fn find<'t>(station: &str, tables: &'t [Table]) -> Option<(&'t Table, usize, String)> {
-    let name = station.rsplit('/').next().unwrap_or(station);
+    let name = last_component(station);
     let columns = tables
         .iter()
         .flat_map(|table| table.columns_where(Role::is_place).into_iter().map(move |column| (table, column)));
@@ -98,8 +97,8 @@ fn place_of_station(station: &str, tables: &[Table]) -> String {
         .unwrap_or_default()
 }
 
-fn ask_about_station(station: &str, text: saylau_i18n::message::Message, tables: &[Table], asker: &mut Asker) {
-    let name = station.rsplit('/').next().unwrap_or(station);
+fn ask_about_station(station: &str, text: Message, tables: &[Table], asker: &mut Asker) {
+    let name = last_component(station);
     let skipped = find(station, tables)
         .map(|(table, column, _)| Answer::new([table.skip_option(column, name)], msg!("choice-is-sum")));
     asker.doubt(
@@ -112,15 +111,14 @@ fn ask_about_station(station: &str, text: saylau_i18n::message::Message, tables:
     );
 }
 
-fn votes(station: &StationCount) -> u128 {
+/// Returns the sum of a station's votes.
+pub(super) fn votes(station: &StationCount) -> u128 {
     station.count.votes.iter().copied().map(u128::from).sum()
 }
 
 /// Asks about a station without a number that sums those named after it, or is much larger than all numbered ones.
 fn check_unnumbered(count: &ContestCount, tables: &[Table], asker: &mut Asker) {
-    let is_numbered = |station: &&StationCount| {
-        station.station.as_str().rsplit('/').next().is_some_and(|name| name.contains(char::is_numeric))
-    };
+    let is_numbered = |station: &&StationCount| last_component(station.station.as_str()).contains(char::is_numeric);
     let (mut numbered, others): (Vec<_>, Vec<_>) = count.stations.iter().partition(is_numbered);
     numbered.compact_sort_by_key(|station| station.station.as_str());
     let largest = numbered.iter().copied().map(votes).max().filter(|_| numbered.len() > others.len());

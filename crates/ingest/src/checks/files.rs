@@ -2,31 +2,25 @@
 
 use std::io::{Read, Seek, SeekFrom};
 
-use saylau_i18n::message::{Message, msg};
+use saylau_i18n::message::msg;
 use saylau_sources::coded::CodedRows;
 use saylau_sources::opening::{Encoding, is_workbook};
 
+use super::asker::with_option;
+use super::columns::vote_columns;
 use super::{Asker, Check, listed};
 use crate::import::cells::is_numeric;
 use crate::import::files::file_name;
-use crate::import::head::{Head, Row, parse_rows};
+use crate::import::head::{Head, parse_rows};
 use crate::import::table::{RowKind, Table};
 use crate::import::{Answer, Argument, ImportError, Question, Request, Role, Shape, totals, words};
 
 /// How many bytes at the end of a file are searched for its last line.
 const TAIL_BYTES: usize = 64 << 10;
 
-fn correct_it() -> Answer {
-    Answer::advice(msg!("hint-correct-file"))
-}
-
-fn skip(table: &Table, asker: &Asker) -> Option<Answer> {
-    asker.has_several_tables.then(|| Answer::new([table.skip_table()], msg!("choice-table-without-votes")))
-}
-
 pub(crate) fn row_length(place: String, cells: usize, expected: usize) -> Question {
     let text = msg!("row-length-mismatch", cells, expected);
-    Question::new(Check::RowLength, place, text, [correct_it()])
+    Question::new(Check::RowLength, place, text, [Answer::advice(msg!("hint-correct-file"))])
 }
 
 pub(crate) fn no_rows(table: &Table) -> Question {
@@ -63,8 +57,7 @@ fn reads_differently(cell: &str) -> bool {
 }
 
 fn which_encoding(place: String, cell: &str) -> Question {
-    let answer =
-        |(name, reading): (&str, String)| Answer::new([Argument::new("encoding", name)], listed([reading.as_str()]));
+    let answer = |(name, reading): (&str, String)| with_option("encoding", name, listed([reading.as_str()]));
     let text = msg!("ask-kazakh-encoding", cell = listed([cell]));
     Question::new(Check::OddName, place, text, readings(cell).map(answer))
 }
@@ -82,7 +75,7 @@ pub(crate) fn check_text(head: &Head, text: &[u8]) -> Result<(), ImportError> {
         let advice = Answer::advice(msg!("hint-supported-separators"));
         return ask(msg!("separator-unsupported", separator = char::from(stated).to_string()), advice);
     } else if head.text.iter().take(4).any(|byte| *byte == 0) {
-        let answer = Answer::new([Argument::new("encoding", "utf-16")], msg!("choice-other-encoding"));
+        let answer = with_option("encoding", "utf-16", msg!("choice-other-encoding"));
         return ask(msg!("ask-utf16"), answer);
     }
     let cells = || {
@@ -120,13 +113,11 @@ pub(crate) fn check_head(table: &Table, request: &Request, asker: &mut Asker) ->
             return true;
         }
     };
-    question.answers.extend(skip(table, asker));
+    question.answers.extend(asker.skip_table(table));
     // Each file gets its own answer.
-    question.text = if asker.has_several_tables {
-        msg!("with-parentheses", text = question.text, detail = file_name(&table.head.path))
-    } else {
-        question.text
-    };
+    if asker.has_several_tables {
+        question.text = msg!("with-parentheses", text = question.text, detail = file_name(&table.head.path));
+    }
     asker.push(question);
     false
 }
@@ -225,12 +216,12 @@ fn check_notes(table: &Table, asker: &mut Asker) {
     for row in table.head.titles.iter().chain(&table.notes) {
         let (line, place, subject) =
             (row.filled().collect::<Vec<_>>().join(", "), table.head.at(row.line), file_name(&table.head.path));
-        let has_figures = |row: &Row| {
+        let has_figures = || {
             let is_figure = |column: &usize| row.cells.get(*column).is_some_and(|cell| is_numeric(cell));
             row.filled().count() > 1
                 && totals::stated_total(row).is_none()
                 && !table.is_turned
-                && table.columns_where(|role| matches!(role, Role::Votes | Role::Option)).iter().all(is_figure)
+                && vote_columns(table).iter().all(is_figure)
         };
         if words::has_any(&line, &["withdrawn", "correction"]) {
             let advice = Answer::advice(msg!("hint-apply-note"));
@@ -242,8 +233,8 @@ fn check_notes(table: &Table, asker: &mut Asker) {
                 &subject,
                 msg!("choice-does-not"),
             );
-        } else if table.shape != Some(Shape::Ballots) && has_figures(row) && !words::says_total(&line) {
-            let text: Message = msg!("ask-second-table", figures = listed([line.as_str()]));
+        } else if table.shape != Some(Shape::Ballots) && has_figures() && !words::says_total(&line) {
+            let text = msg!("ask-second-table", figures = listed([line.as_str()]));
             let answers = [
                 Answer::new([Argument::placeholder("header", "N")], msg!("choice-header-line")),
                 Answer::advice(msg!("hint-split-tables")),
@@ -284,9 +275,7 @@ fn check_last_line(table: &Table, asker: &mut Asker) {
     if !matters || is_packed || is_workbook(head.read_as.as_ref()) || table.is_turned || table.last_line.is_some() {
         return;
     }
-    let Some(tail) =
-        tail(head).filter(|tail| !tail.ends_with(b"\n") && !tail.ends_with(b"\r") && !tail.ends_with(b"\""))
-    else {
+    let Some(tail) = tail(head).filter(|tail| !matches!(tail.last(), Some(b'\n' | b'\r' | b'"'))) else {
         return;
     };
     let line = &tail[memchr::memrchr(b'\n', &tail).map_or(0, |end| end + 1)..];

@@ -15,12 +15,13 @@ use saylau_tally::finding::Code;
 use saylau_tally::mapping::{self, Mapping, Meaning};
 use saylau_tally::outcome::Value;
 
+use super::asker::with_option;
 use super::{Asker, Check, check_count, columns, rows};
 use crate::described::match_wildcard;
 use crate::grouped::Digests;
 use crate::import::head::{Head, parse_rows};
 use crate::import::table::{RowKind, Table};
-use crate::import::{Answer, Argument, ImportError, Role, RowFilter, Shape, ballots, words};
+use crate::import::{Answer, ImportError, Role, RowFilter, Shape, ballots, words};
 use crate::{Loaded, Options};
 
 /// Runs the importer's checks on the count of an election folder, before a new result is made from it. `toml` is the
@@ -91,7 +92,7 @@ pub fn check_folder(
         if let Some(entry) =
             question.confirmation.as_ref().filter(|_| question.answers.iter().all(|answer| answer.arguments.is_empty()))
         {
-            question.answers.push(Answer::new([Argument::new("confirm", entry)], msg!("choice-follow-manifest")));
+            question.answers.push(with_option("confirm", entry, msg!("choice-follow-manifest")));
         }
     }
     // The engine also reports everything that `confirmed` cannot dismiss.
@@ -132,11 +133,13 @@ fn open(
     let source = sources[0];
     let description = match &source.layout {
         Layout::Described(description)
-            if description.turned || description.each.is_some() || description.tables.is_some() =>
+            if description.turned
+                || description.each.is_some()
+                || description.tables.is_some()
+                || description.stations.is_some() =>
         {
             return Ok(None);
         }
-        Layout::Described(description) if description.stations.is_some() => return Ok(None),
         Layout::Cvr { .. } if source.ballots.form.is_none() => return Ok(None),
         layout => layout.free_form(),
     };
@@ -159,7 +162,7 @@ fn open(
                 *first..=if source.header_rows == 0 {
                     first - 1
                 } else {
-                    lines[lines.len().saturating_sub(2).min(lines.len() - 1)].max(*first)
+                    lines[lines.len().saturating_sub(2)].max(*first)
                 }
             })
         },
@@ -221,20 +224,14 @@ fn select_rows(table: &mut Table, sources: &[&SourceSettings]) {
     let described = description
         .into_iter()
         .flat_map(|description| description.keep.iter().map(|(column, _)| column).chain(&description.parts));
-    for column in selecting
-        .chain(described.chain(&source.not_votes).map(|column| column.get_ref().clone()))
-        .filter_map(|name| find(table, &name))
-        .collect::<Vec<_>>()
-    {
+    for name in selecting.chain(described.chain(&source.not_votes).map(|column| column.get_ref().clone())) {
+        let Some(column) = find(table, &name) else { continue };
         table.roles[column] = table.roles[column].filter(|role| *role != Role::Status).or(Some(Role::None));
     }
     if let Some(description) = description {
         for (rules, kind) in [(&description.drop, RowKind::LeftOut), (&description.total, RowKind::Total)] {
-            for (column, patterns) in rules
-                .iter()
-                .filter_map(|(column, patterns)| Some((find(table, column.get_ref())?, patterns)))
-                .collect::<Vec<_>>()
-            {
+            for (name, patterns) in rules {
+                let Some(column) = find(table, name.get_ref()) else { continue };
                 table.exclude(column, kind, |cell| {
                     patterns.iter().any(|pattern| match_wildcard(pattern, cell).is_some())
                 });

@@ -1,17 +1,18 @@
 //! Finds the figures that a table of totals lacks, and the percentages that show it.
 
-use rustc_hash::FxHashMap;
+use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_i18n::message::msg;
 use saylau_sources::natural::natural;
 use saylau_tally::count::Account;
 
+use super::asker::with_option;
 use super::{Asker, Check};
 use crate::import::contests::{BallotPaper, Contest, Part};
 use crate::import::files::file_name;
 use crate::import::paper::Meaning;
 use crate::import::papers::constituency_of;
 use crate::import::table::RowKind;
-use crate::import::{Answer, Argument, Request, Role, Shape, words};
+use crate::import::{Answer, Request, Role, Shape, words};
 
 /// The rows of one station in a table of totals.
 #[derive(Default)]
@@ -88,8 +89,7 @@ fn for_each_gap<'c>(
         }) else {
             continue;
         };
-        let present: rustc_hash::FxHashSet<&str> =
-            station.present.iter().filter_map(|label| part.name(*label)).collect();
+        let present: FxHashSet<&str> = station.present.iter().filter_map(|label| part.name(*label)).collect();
         if paper.names.iter().filter(|name| !present.contains(name.as_str())).any(|name| !visit(station, paper, name)) {
             return;
         }
@@ -112,7 +112,7 @@ pub(crate) fn check(contest: &Contest, part: &Part, request: &Request, asker: &m
     let nameless = part.labels.iter().find(|(label, (_, votes))| part.name(**label) == Some("") && *votes > 0);
     if let Some((label, _)) = nameless {
         let answers = [
-            Answer::new([Argument::new("invalid", "")], msg!("choice-spoilt-ballots")),
+            with_option("invalid", "", msg!("choice-spoilt-ballots")),
             Answer::new([table.skip_option(part.vote.column_of(*label), "")], msg!("choice-skip-value")),
         ];
         asker.ask(Check::OddName, part.place_of(*label), msg!("ask-unnamed-votes"), answers);
@@ -155,10 +155,8 @@ pub(crate) fn check(contest: &Contest, part: &Part, request: &Request, asker: &m
             }
             None => return true,
         };
-        let answers = [
-            Answer::advice(msg!("hint-add-figure")),
-            Answer::new([Argument::new("missing", "zero")], msg!("choice-missing-is-zero")),
-        ];
+        let answers =
+            [Answer::advice(msg!("hint-add-figure")), with_option("missing", "zero", msg!("choice-missing-is-zero"))];
         asker.ask(Check::FigureMissing, table.place(row), text, answers);
         false
     });

@@ -9,7 +9,8 @@ use saylau_tally::sort::CompactSort;
 
 use super::alike::Spelling;
 use super::alike_index::possible_pairs;
-use super::{Asker, Check};
+use super::asker::with_option;
+use super::{Asker, Check, figures};
 use crate::Loaded;
 use crate::doubts::completeness::stations_in;
 use crate::import::paper::key;
@@ -57,9 +58,9 @@ pub(super) fn check(loaded: &Loaded, format: &ElectionFormat, tables: &[Table], 
 
 /// Returns why a name may be no candidate's, if there is a reason.
 fn oddity(name: &str, is_large: bool, are_others_words: bool, is_on_ballots: bool) -> Option<Message> {
-    let is_term = words::match_header(name)
-        .is_some_and(|(role, how)| how < Match::Part && !role.is_place() && role != Role::Party);
-    let is_line = matches!(words::match_header(name), Some((Role::Account(_), how)) if how < Match::Part);
+    let role = words::match_header(name).filter(|(_, how)| *how < Match::Part).map(|(role, _)| role);
+    let is_term = role.is_some_and(|role| !role.is_place() && role != Role::Party);
+    let is_line = matches!(role, Some(Role::Account(_)));
     let is_short = name.split(' ').count() < 4;
     let has_letters = name.contains(char::is_alphabetic);
     let has_signs = name.starts_with(['#', '=', '<', '\\'])
@@ -98,10 +99,9 @@ impl Names<'_> {
             for column in table.columns_where(|role| {
                 matches!(role, Role::Option | Role::Choice | Role::Party | Role::Preference | Role::Rank)
             }) {
-                let header = Some(table.headers[column].clone()).filter(|header| !header.is_empty());
-                if table.roles[column] == Some(Role::Option)
-                    && key(&header.unwrap_or_else(|| (column + 1).to_string())) == wanted
-                {
+                let header = &table.headers[column];
+                let header = if header.is_empty() { &(column + 1).to_string() } else { header };
+                if table.roles[column] == Some(Role::Option) && key(header) == wanted {
                     return (Some((table, column)), table.header_place());
                 }
                 if let Some(value) = table.values(column).iter().find(|value| key(&value.text) == wanted) {
@@ -152,16 +152,17 @@ impl Names<'_> {
 
     fn ask_about_odd(&self, option: usize, why: &Message, asker: &mut Asker) {
         let name = self.name(option);
-        let mut answers = vec![Answer::new([Argument::new("invalid", name)], msg!("choice-spoilt-ballots"))];
+        let mut answers = vec![with_option("invalid", name, msg!("choice-spoilt-ballots"))];
+        let others = || with_option("others", name, msg!("choice-other-valid-votes"));
         match words::header_role(name) {
             _ if name.contains(['?', '\u{fffd}']) => {
                 answers = vec![Answer::new([Argument::placeholder("encoding", "NAME")], msg!("choice-other-encoding"))];
             }
             _ if words::has(name, "withdrawn") => {
-                answers = vec![Answer::new([Argument::new("others", name)], msg!("choice-other-valid-votes"))];
+                answers = vec![others()];
             }
             _ if words::has_any(name, &["others", "write-in"]) => {
-                answers.insert(0, Answer::new([Argument::new("others", name)], msg!("choice-other-valid-votes")));
+                answers.insert(0, others());
             }
             Some(Role::Account(account)) if self.are_totals && account != Account::Invalid => answers.insert(
                 0,
@@ -210,8 +211,7 @@ impl Names<'_> {
     fn check_totals(&self, open: &[usize], asker: &mut Asker) {
         let stations: Vec<&StationCount> =
             self.stations.iter().filter(|station| station.count.votes.iter().any(|votes| *votes > 0)).collect();
-        let totals: Vec<u128> =
-            stations.iter().map(|station| station.count.votes.iter().copied().map(u128::from).sum()).collect();
+        let totals: Vec<u128> = stations.iter().copied().map(figures::votes).collect();
         let with_votes = self.votes.iter().filter(|votes| **votes > 0).count();
         for &option in open.iter().filter(|option| self.votes[**option] > 0) {
             let votes = |station: &StationCount, option: usize| u128::from(station.count.votes[option]);

@@ -3,15 +3,16 @@
 use saylau_tally::Rule;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use std::hash::{BuildHasher, Hash, Hasher};
+use std::hash::{Hash, Hasher};
 
-use rustc_hash::{FxBuildHasher, FxHashMap};
+use rustc_hash::{FxHashMap, FxHasher};
 use saylau_i18n::message::{Message, msg};
 use saylau_sources::ballots::groups::pattern;
 use saylau_sources::form::{Keep, ValueKind};
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
 
+use super::asker::with_option;
 use super::{Asker, Check, gaps};
 use crate::import::contests::{Contest, Part};
 use crate::import::files::file_name;
@@ -95,7 +96,7 @@ fn check_rejected(part: &Part, request: &Request, asker: &mut Asker) {
         let written = &part.vote.labels[label];
         let answers = [
             Answer::new([Argument::same(written, "No")], msg!("choice-votes-against")),
-            Answer::new([Argument::new("invalid", written)], msg!("choice-spoilt-ballots")),
+            with_option("invalid", written, msg!("choice-spoilt-ballots")),
         ];
         asker.ask(Check::ChoiceUnknown, part.place_of(label), msg!("ask-answer-or-spoilt", written), answers);
     }
@@ -127,9 +128,9 @@ fn check_one_choice(part: &Part, request: &Request, asker: &mut Asker) {
     if most > 1 && part.vote.question.holds != ValueKind::Scores {
         let allowed = request.choices.seats.filter(|seats| *seats > 1).unwrap_or(most as u64);
         let answers = [
-            Answer::new([Argument::new("votes-each", 1)], msg!("choice-one-mark")),
-            Answer::new([Argument::new("votes-each", allowed)], msg!("choice-up-to", allowed)),
-            Answer::new([Argument::new("votes-each", "any")], msg!("choice-any-number")),
+            with_option("votes-each", 1, msg!("choice-one-mark")),
+            with_option("votes-each", allowed, msg!("choice-up-to", allowed)),
+            with_option("votes-each", "any", msg!("choice-any-number")),
         ];
         asker.ask(Check::VotesEach, part.table.place(row), msg!("ask-marks-allowed", most), answers);
     }
@@ -139,7 +140,7 @@ fn check_one_choice(part: &Part, request: &Request, asker: &mut Asker) {
 fn fingerprint(part: &Part) -> u64 {
     let table = part.table;
     let hash = |row: usize| {
-        let mut hasher = FxBuildHasher.build_hasher();
+        let mut hasher = FxHasher::default();
         (0..table.width()).for_each(|column| table.rows.cell(row, column).hash(&mut hasher));
         (table.rows.counts.at(row), table.lowest.get(row)).hash(&mut hasher);
         hasher.finish()
@@ -172,24 +173,19 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
     }
     let is_stated = |table: &Table| table.roles[table.width()..].iter().any(Option::is_some);
     let has_places = |part: &Part| part.station.iter().any(|column| *column < part.table.width());
-    let mut ask = |earlier: &Part, later: &Part, text: Message, meaning: Message| {
+    let mut ask = |earlier: &Part, later: &Part, text: Message, meaning: Option<Message>| {
         let skipped = [later, earlier]
             .map(|part| Answer::new([part.table.skip_table()], msg!("choice-leave-out", file = part.table.head.name)));
         let name = later.table.head.opening.sheet.clone().unwrap_or_else(|| file_name(&later.table.head.path));
         let apart = (contest.kind == Kind::Custom || contest.kind == Kind::Referendum)
-            .then(|| Answer::new([Argument::new("column", "contest=file")], msg!("choice-each-separate-vote")));
-        let added = Answer::new([Argument::new("column", "station=file")], msg!("choice-each-station"));
+            .then(|| with_option("column", "contest=file", msg!("choice-each-separate-vote")));
+        let added = with_option("column", "station=file", msg!("choice-each-station"));
         let runoff = runoff_answer(contest, request).filter(|_| later.table.head.path != earlier.table.head.path);
         let answers = skipped.into_iter().chain(apart).chain(runoff);
-        if meaning == Message::default() {
-            asker.ask(
-                Check::PartsOverlap,
-                later.table.head.name.clone(),
-                text,
-                answers.chain((!has_places(later)).then_some(added)),
-            );
-        } else {
-            asker.doubt(Check::PartsOverlap, later.table.head.name.clone(), text, answers, &name, meaning);
+        let place = later.table.head.name.clone();
+        match meaning {
+            Some(meaning) => asker.doubt(Check::PartsOverlap, place, text, answers, &name, meaning),
+            None => asker.ask(Check::PartsOverlap, place, text, answers.chain((!has_places(later)).then_some(added))),
         }
     };
     let (mut by_rows, mut by_start, mut by_station) =
@@ -222,12 +218,12 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
                 other,
                 part,
                 msg!("ask-duplicate-file", file = name(other)),
-                if is_copy { Message::default() } else { msg!("choice-different-votes") },
+                (!is_copy).then(|| msg!("choice-different-votes")),
             );
         } else if part.contains_ballots() != first.contains_ballots() {
-            ask(first, part, msg!("ask-ballots-or-totals", file = name(first)), msg!("choice-count-ballots"));
+            ask(first, part, msg!("ask-ballots-or-totals", file = name(first)), Some(msg!("choice-count-ballots")));
         } else if layout(table) != layout(first.table) && !is_stated(table) {
-            ask(first, part, msg!("ask-different-layout", file = name(first)), msg!("choice-different-votes"));
+            ask(first, part, msg!("ask-different-layout", file = name(first)), Some(msg!("choice-different-votes")));
         } else if has_places && !table.has(Role::Ballot) && !table.has(Role::Voter) {
             let stations =
                 table.joined(&if contest.versions.is_some() { part.protocol() } else { part.station.clone() });
@@ -241,7 +237,7 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
                     other,
                     part,
                     msg!("ask-shared-station", station, file = name(other)),
-                    msg!("choice-more-station-votes"),
+                    Some(msg!("choice-more-station-votes")),
                 );
             }
         } else if !has_places && !is_stated(table) && part.constituency.is_none() {
@@ -256,7 +252,7 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
             } else {
                 continue;
             };
-            ask(other, part, text, Message::default());
+            ask(other, part, text, None);
         }
     }
 }

@@ -7,6 +7,7 @@ use saylau_i18n::message::msg;
 use saylau_sources::ballots::groups::{MAX_PATTERNS, pattern};
 use saylau_sources::form;
 
+use super::asker::{skip_rows, with_option};
 use super::{Asker, Check, files, listed};
 use crate::import::cells::{day_part, days, is_nothing};
 use crate::import::head::clean;
@@ -41,15 +42,25 @@ impl<'a> Context<'a> {
 pub(crate) fn check(table: &Table, context: &Context, asker: &mut Asker) {
     files::check(table, asker);
     (0..table.width()).for_each(|column| check_status(table, column, context, asker));
-    table.columns(Role::Time).into_iter().for_each(|column| check_days(table, column, context, asker));
+    for column in table.columns(Role::Time) {
+        check_days(table, column, context, asker);
+    }
     if table.shape == Some(Shape::Wide) && !table.is_turned {
-        table.columns(Role::Station).into_iter().for_each(|column| check_stations(table, column, asker));
+        for column in table.columns(Role::Station) {
+            check_stations(table, column, asker);
+        }
     }
     if table.shape == Some(Shape::Ballots) {
-        table.columns(Role::Weight).into_iter().for_each(|column| check_weights(table, column, asker));
-        table.columns(Role::Ballot).into_iter().for_each(|column| check_numbers(table, column, asker));
+        for column in table.columns(Role::Weight) {
+            check_weights(table, column, asker);
+        }
+        for column in table.columns(Role::Ballot) {
+            check_numbers(table, column, asker);
+        }
         check_empty_lines(table, asker);
-        context.roll.into_iter().for_each(|roll| check_roll(table, roll, asker));
+        if let Some(roll) = context.roll {
+            check_roll(table, roll, asker);
+        }
     }
 }
 
@@ -122,8 +133,8 @@ fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Ask
             RowFilter::only(&table.reference(column), &every.join(",")).option()
         };
         let spoilt = (table.shape == Some(Shape::Ballots) && !is_label && !cell.is_empty())
-            .then(|| Answer::new([Argument::new("invalid", cell)], msg!("choice-are-spoilt")));
-        let skipped = Answer::new([table.skip_option(column, cell)], msg!("choice-skip-rows"));
+            .then(|| with_option("invalid", cell, msg!("choice-are-spoilt")));
+        let skipped = skip_rows(table, column, cell);
         let answers = [skipped].into_iter().chain(spoilt).chain([Answer::new([counted], msg!("choice-count-them"))]);
         let text = msg!("ask-flagged-rows", column = table.label(column), rows, all, cell);
         asker.ask_unless(
@@ -148,10 +159,7 @@ fn check_stations(table: &Table, column: usize, asker: &mut Asker) {
         table.column_option(Role::Choice, &[column]),
         table.column_option(Role::Station, &table.columns(Role::Option)),
     ];
-    let answers = [
-        Answer::new(turned, msg!("choice-columns-are-places")),
-        Answer::new([table.skip_option(column, line)], msg!("choice-skip-rows")),
-    ];
+    let answers = [Answer::new(turned, msg!("choice-columns-are-places")), skip_rows(table, column, line)];
     let place = table.place_of(column, |cell| cell == line);
     asker.doubt(Check::Reading, place, msg!("ask-line-station", line), answers, line, msg!("choice-yes"));
 }
@@ -211,8 +219,7 @@ fn check_days(table: &Table, column: usize, context: &Context, asker: &mut Asker
     let Some(example) = others.keys().next() else { return };
     let (rows, days) = (others.values().sum::<u64>(), others.keys().map(String::as_str));
     let text = msg!("ask-rows-other-date", rows, days = listed(days.clone()), voting_day = first.to_string());
-    let skipped =
-        Answer::new([table.skip_option(column, &days.collect::<Vec<_>>().join(","))], msg!("choice-skip-rows"));
+    let skipped = skip_rows(table, column, &days.collect::<Vec<_>>().join(","));
     asker.doubt(
         Check::OtherDay,
         table.place_of(column, |cell| day_part(cell) == example),
@@ -255,7 +262,7 @@ fn check_numbers(table: &Table, column: usize, asker: &mut Asker) {
     let (rows, text) = (patterns[&own], odd.text.as_ref());
     let question = msg!("ask-odd-ballot-numbers", rows, text, example);
     let skipped = match cells.len() {
-        ..=20 => Answer::new([table.skip_option(column, &cells.join(","))], msg!("choice-skip-rows")),
+        ..=20 => skip_rows(table, column, &cells.join(",")),
         _ => Answer::advice(msg!("hint-remove-from-file")),
     };
     asker.doubt(

@@ -9,9 +9,9 @@ use rayon::prelude::*;
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{BallotOption, Election};
 use saylau_tally::finding::{Code, Finding, Severity};
-use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, Text};
 
+use crate::doubts::FindingExt;
 use crate::scope::Scope;
 use saylau_manifest::Layout;
 use saylau_sources::alike::fold;
@@ -50,7 +50,7 @@ pub(crate) fn check(scope: &Scope, election: &Election, counts: &[ContestCount])
 }
 
 fn finding(names: &str) -> Finding {
-    Finding::new(Code::NamesAlike, Severity::Warning).with("names", Value::Text(names.to_owned()))
+    Finding::new(Code::NamesAlike, Severity::Warning).with_text("names", names)
 }
 
 /// An item's label for messages, and all of its names, folded for comparison.
@@ -88,10 +88,12 @@ fn confusable_spellings(scope: &Scope) -> Vec<String> {
     for choices in choices {
         let mut meanings: BTreeMap<&str, NamedItem> = BTreeMap::new();
         for (spelling, meaning) in choices {
-            let item = meanings.entry(meaning).or_insert_with(|| (String::new(), Vec::new()));
-            let label = if item.0.is_empty() { spelling.clone() } else { format!("{}, {spelling}", item.0) };
-            item.0 = label;
-            item.1.push(fold(spelling));
+            let (label, names) = meanings.entry(meaning).or_default();
+            if !label.is_empty() {
+                label.push_str(", ");
+            }
+            label.push_str(spelling);
+            names.push(fold(spelling));
         }
         let to_item = |(meaning, (text, names)): (&str, NamedItem)| (format!("{text} = {meaning}"), names);
         found.extend(confusable_groups(&meanings.into_iter().map(to_item).collect::<Vec<_>>()));
@@ -115,9 +117,9 @@ fn confusable_groups(items: &[NamedItem]) -> Vec<String> {
 
 /// Returns `true` if two contests have the same stations in the same regions, as contests on one ballot do.
 fn have_same_stations(left: &ContestCount, right: &ContestCount) -> bool {
-    let places = left.stations.iter().zip(&right.stations);
-    left.stations.len() == right.stations.len()
-        && places.into_iter().all(|(left, right)| (&left.station, &left.region) == (&right.station, &right.region))
+    let (left, right) = (&left.stations, &right.stations);
+    left.len() == right.len()
+        && left.iter().zip(right).all(|(left, right)| (&left.station, &left.region) == (&right.station, &right.region))
 }
 
 /// Warns about stations that are assigned to different regions, in different contests or within one.
@@ -135,11 +137,10 @@ fn check_station_regions(counts: &[ContestCount]) -> Vec<Finding> {
             if other != region {
                 let finding = Finding::new(Code::StationInTwoRegions, Severity::Warning)
                     .about(&count.contest)
-                    .station(&station.station)
-                    .with("station", Value::Text(station.station.to_string()))
-                    .with("region", Value::Text(region.to_string()))
-                    .with("other", Value::Text(other.to_string()))
-                    .with("first", Value::Text(contest.to_string()));
+                    .for_station(&station.station)
+                    .with_text("region", region)
+                    .with_text("other", other)
+                    .with_text("first", contest);
                 findings.push(finding);
             }
         }

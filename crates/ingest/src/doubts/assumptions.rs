@@ -8,9 +8,9 @@ use saylau_sources::opening::{HiddenContent, is_workbook};
 use saylau_tally::election::{Contest, ContestKind, Election, Round};
 use saylau_tally::expected::Expected;
 use saylau_tally::finding::{Code, Finding, Severity, Source};
-use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, Language, Text};
 
+use crate::doubts::FindingExt;
 use crate::doubts::completeness::prescribed_constituencies;
 use crate::scope::Scope;
 
@@ -28,7 +28,7 @@ pub(crate) fn findings(scope: &Scope, election: &Election, expected: &[Expected]
     let mut findings: Vec<Finding> = assumptions.chain(warnings).collect();
     findings.extend(scope.file.extra().notices.iter().map(|text| notice(&in_each_language(text))));
     for (contest, settings) in election.contests.iter().zip(&scope.settings.contests) {
-        let day = settings.date.map(|date| note(Code::SecondRoundDay).with("date", Value::Date(date)));
+        let day = settings.date.map(|date| note(Code::SecondRoundDay).with("date", date));
         let is_stated = || expected.iter().any(|entry| entry.contest == contest.id && entry.stations.is_some());
         // Election-wide findings have no contest, so they are reported only once regardless of the number of contests.
         let assumed = settings.assumed.iter().filter_map(|assumption| match assumption {
@@ -67,9 +67,11 @@ fn note(code: Code) -> Finding {
 }
 
 fn warning(check: Option<&str>, sentence: &Message) -> Finding {
-    let mut finding = message_finding(sentence, Severity::Warning);
-    finding.values.extend(check.map(|check| ("check".to_owned(), Value::Text(check.to_owned()))));
-    finding
+    let finding = message_finding(sentence, Severity::Warning);
+    match check {
+        Some(check) => finding.with_text("check", check),
+        None => finding,
+    }
 }
 
 /// Converts a multilingual text from `election.toml` into a [`Message`] that can be embedded in a sentence.
@@ -80,15 +82,13 @@ pub(crate) fn in_each_language(text: &Text) -> Message {
 /// Builds a free-text finding. The sentence is stored in every language, because other programs have no template for
 /// it.
 pub(crate) fn message_finding(sentence: &Message, severity: Severity) -> Finding {
-    let with = |finding: Finding, language: Language| {
-        finding.with(language.code(), Value::Text(sentence.get(language).to_owned()))
-    };
+    let with = |finding: Finding, language: Language| finding.with_text(language.code(), sentence.get(language));
     Language::ALL.into_iter().fold(Finding::new(Code::ReadingAssumed, severity), with)
 }
 
 /// Builds a warning that states a fact about the outcome rather than an assumption.
 pub(crate) fn notice(sentence: &Message) -> Finding {
-    message_finding(sentence, Severity::Warning).with("kind", Value::Text("notice".to_owned()))
+    message_finding(sentence, Severity::Warning).with_text("kind", "notice")
 }
 
 /// Reports that the Law on Elections in force on election day was not available in full. For a maslikhat this is a
@@ -97,10 +97,10 @@ fn unavailable_law(contest: &Contest, scope: &Scope) -> Option<Finding> {
     let edition = scope.edition().filter(|edition| !edition.knows_law_on_elections())?;
     match contest.kind {
         ContestKind::Custom(_) | ContestKind::Referendum { .. } | ContestKind::Akim => None,
-        ContestKind::Maslikhat { .. } => {
-            let article = Value::Text(edition.maslikhat_seats().at.article.to_string());
-            Some(Finding::new(Code::RuleNotAvailable, Severity::Warning).with("article", article))
-        }
+        ContestKind::Maslikhat { .. } => Some(
+            Finding::new(Code::RuleNotAvailable, Severity::Warning)
+                .with_text("article", &edition.maslikhat_seats().at.article),
+        ),
         _ => Some(note(Code::LawNotAvailable)),
     }
 }

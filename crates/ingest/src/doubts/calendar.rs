@@ -13,18 +13,16 @@ pub(crate) fn check(file: &ElectionFile, settings: &Settings) -> Result<Vec<Find
     let Some((calendar, date)) = &settings.calendar else { return Ok(Vec::new()) };
     let mut facts = Facts::default();
     for (name, value) in &calendar.given {
-        let fact = Fact::from_name(name.get_ref()).ok_or_else(|| unknown(file, name))?;
+        let Some(fact) = Fact::from_name(name.get_ref()) else {
+            let error = file.invalid(name, msg!("calendar-date-unknown", name = name.get_ref()));
+            let meant = did_you_mean(name.get_ref(), Fact::ALL.map(Fact::name));
+            return Err(error.help(msg!("hint-calendar-list", meant)));
+        };
         facts.given.insert(fact, given(file, value)?);
     }
     let findings = election_day(&settings.election, calendar.occasion, &facts)
         .map_err(|error| file.error_at(date.clone(), error.to_message()))?;
     Ok(findings.into_iter().map(|finding| finding.at(file.place(date.clone()))).collect())
-}
-
-fn unknown(file: &ElectionFile, name: &Spanned<String>) -> Error {
-    let error = file.error_at(name.span(), msg!("calendar-date-unknown", name = name.get_ref()));
-    let meant = did_you_mean(name.get_ref(), Fact::ALL.map(Fact::name));
-    error.help(msg!("hint-calendar-list", meant))
 }
 
 fn given(file: &ElectionFile, value: &Spanned<toml::Value>) -> Result<Given, Error> {
@@ -33,6 +31,5 @@ fn given(file: &ElectionFile, value: &Spanned<toml::Value>) -> Result<Given, Err
         toml::Value::String(text) => text.clone(),
         other => other.to_string(),
     };
-    text.parse()
-        .map_err(|_| file.error_at(value.span(), msg!("calendar-date-invalid", text)).help(msg!("hint-calendar-date")))
+    text.parse().map_err(|_| file.invalid(value, msg!("calendar-date-invalid", text)).help(msg!("hint-calendar-date")))
 }

@@ -44,11 +44,13 @@ fn target_cell(code: &str) -> Option<TargetCell> {
 
 /// Adds the column of the offending cell to findings that point only at a row of a wide table.
 pub(crate) fn add_columns(scope: &Scope, inputs: &Inputs, files: &[ReadFile], findings: &mut [Finding]) {
-    let mut by_file: BTreeMap<String, Vec<&mut Finding>> = BTreeMap::new();
+    let mut by_file: BTreeMap<String, Vec<(&mut Finding, TargetCell)>> = BTreeMap::new();
     for finding in findings {
-        let Some(place) = finding.place.as_ref().filter(|place| place.column.is_none()) else { continue };
-        if target_cell(&finding.code).is_some() {
-            by_file.entry(place.file.clone()).or_default().push(finding);
+        if let Some(place) = &finding.place
+            && place.column.is_none()
+            && let Some(target) = target_cell(&finding.code)
+        {
+            by_file.entry(place.file.clone()).or_default().push((finding, target));
         }
     }
     if by_file.is_empty() {
@@ -65,16 +67,16 @@ pub(crate) fn add_columns(scope: &Scope, inputs: &Inputs, files: &[ReadFile], fi
         let Ok(sheet) = Sheet::open_with_rules(bytes, source.shape(), &source.rules, scope.file) else { continue };
         let Ok(locator) = Locator::new(source, &sheet, scope.file) else { continue };
         let Ok(accounts) = account_columns(scope, description.accounts.as_ref(), &sheet) else { continue };
-        let lines: BTreeSet<u64> = findings.iter().filter_map(|finding| Some(finding.place.as_ref()?.line)).collect();
+        let lines: BTreeSet<u64> =
+            findings.iter().filter_map(|(finding, _)| Some(finding.place.as_ref()?.line)).collect();
         let rows = sheet.rows_at(&lines);
-        for finding in findings {
+        for (finding, target) in findings {
             let Some(place) = finding.place.as_ref().filter(|place| place.column.is_none()) else { continue };
-            let column = match target_cell(&finding.code) {
-                Some(TargetCell::Station) => locator.station_column(),
-                Some(TargetCell::Account(account)) => {
+            let column = match *target {
+                TargetCell::Station => locator.station_column(),
+                TargetCell::Account(account) => {
                     accounts.iter().find(|(other, _)| *other == account).map(|(_, columns)| columns[0])
                 }
-                None => None,
             };
             let contest_index = finding.contest.as_ref().and_then(|contest| scope.contest(contest.as_str()));
             let is_own = locator.fixed_contest().is_none_or(|only| contest_index == Some(only));

@@ -6,9 +6,9 @@ use jiff::civil::{Date, date};
 use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::election::{Contest, ContestKind, Election, Role, Round};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
-use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
+use crate::doubts::FindingExt;
 use crate::doubts::{expected, runoff};
 use crate::readers::source_rows::SetAsideRow;
 use crate::register::RegisteredStation;
@@ -66,36 +66,27 @@ fn missing_stations(
     let counted: HashSet<&Id> = count.stations.iter().map(|station| &station.station).collect();
     let rejected = rejected_stations(contest, aside);
     let settings = &scope.settings.contests[contest];
-    let takes_part = |constituency: Option<&Id>| match constituency {
-        _ if settings.constituencies == Constituencies::Nation => true,
-        Some(constituency) => election.contests[contest].constituency(constituency).is_some(),
-        // A station with no registered constituency for this contest might not take part in it.
-        None => false,
-    };
-    register
-        .stations
-        .iter()
-        .filter(|registered| takes_part(registered.constituencies[contest].as_ref()))
-        .filter(|registered| !counted.contains(&registered.station) && !rejected.contains(&registered.station))
-        .map(|RegisteredStation { station, place, constituencies, on_list, .. }| {
-            let finding = Finding::new(Code::StationMissing, Severity::Blocking)
+    let nation = (settings.constituencies == Constituencies::Nation).then(Id::nation);
+    let missing =
+        register.stations.iter().filter_map(|RegisteredStation { station, place, constituencies, on_list, .. }| {
+            // A station with no registered constituency for this contest might not take part in it.
+            let constituency = nation.as_ref().or(constituencies[contest].as_ref())?;
+            let takes_part = nation.is_some() || election.contests[contest].constituency(constituency).is_some();
+            if !takes_part || counted.contains(station) || rejected.contains(station) {
+                return None;
+            }
+            let mut finding = Finding::new(Code::StationMissing, Severity::Blocking)
                 .at(Place { file: register.path.clone(), line: place.0, column: place.1 })
                 .about(&count.contest)
-                .station(station)
-                .with("station", Value::Text(station.to_string()));
+                .for_station(station)
+                .with_text("constituency", constituency);
             // A commission that certifies without this station must state how many voters are affected.
-            let nation = (settings.constituencies == Constituencies::Nation).then(Id::nation);
-            let values = [
-                (
-                    "constituency",
-                    nation.or_else(|| constituencies[contest].clone()).map(|id| Value::Text(id.to_string())),
-                ),
-                ("on_list", on_list.map(Value::Number)),
-            ];
-            let known = values.into_iter().filter_map(|(name, value)| Some((name, value?)));
-            known.fold(finding, |finding, (name, value)| finding.with(name, value))
-        })
-        .collect()
+            if let Some(voters) = *on_list {
+                finding = finding.with("on_list", voters);
+            }
+            Some(finding)
+        });
+    missing.collect()
 }
 
 /// Returns the stations of a contest that have at least one row set aside.
@@ -103,26 +94,25 @@ pub(crate) fn rejected_stations(contest: usize, aside: &[SetAsideRow]) -> HashSe
     aside.iter().filter(|aside| aside.about.0 == Some(contest)).filter_map(|aside| aside.about.1.as_ref()).collect()
 }
 
-/// Returns the regions that contain a station of the contest.
-pub(crate) fn regions(count: &ContestCount) -> BTreeSet<&Id> {
+/// Returns the regions of these stations.
+pub(crate) fn regions(stations: &[StationCount]) -> BTreeSet<&Id> {
     let mut regions = BTreeSet::new();
     // Regions are few, so inserting is faster than `collect`, which sorts all stations.
-    for region in count.stations.iter().filter_map(|station| station.region.as_ref()) {
+    for region in stations.iter().filter_map(|station| station.region.as_ref()) {
         regions.insert(region);
     }
     regions
 }
 
 fn empty_constituencies(contest: usize, election: &Election, count: &ContestCount) -> Vec<Finding> {
-    let counted: BTreeSet<&Id> = group_by_constituency(count).map(|(constituency, _)| constituency).collect();
     election.contests[contest]
         .constituencies
         .iter()
-        .filter(|constituency| !counted.contains(&constituency.id))
+        .filter(|constituency| stations_in(count, &constituency.id).is_empty())
         .map(|constituency| {
             Finding::new(Code::ConstituencyWithoutStations, Severity::Blocking)
                 .about(&count.contest)
-                .with("constituency", Value::Text(constituency.id.to_string()))
+                .with_text("constituency", &constituency.id)
         })
         .collect()
 }
@@ -130,7 +120,7 @@ fn empty_constituencies(contest: usize, election: &Election, count: &ContestCoun
 /// Reports regions listed in `election.toml` that have no counted station. Applies only to nationwide contests whose
 /// stations have regions.
 fn empty_regions(scope: &Scope, contest: usize, count: &ContestCount) -> Vec<Finding> {
-    let counted = regions(count);
+    let counted = regions(&count.stations);
     let nation = scope.settings.contests[contest].constituencies == Constituencies::Nation;
     // With a register, missing stations are reported individually instead.
     let applies = nation && scope.register.is_none() && !counted.is_empty();
@@ -140,7 +130,7 @@ fn empty_regions(scope: &Scope, contest: usize, count: &ContestCount) -> Vec<Fin
         .map(|region| {
             Finding::new(Code::RegionWithoutStations, Severity::Blocking)
                 .about(&count.contest)
-                .with("region", Value::Text(region.id.to_string()))
+                .with_text("region", &region.id)
         })
         .collect()
 }
@@ -164,7 +154,7 @@ fn check_region_count(scope: &Scope, contest: usize, election: &Election, count:
     if *amends_constitution == Some(false) || !scope.settings.election.regions.is_empty() {
         return None;
     }
-    let (found, all) = (regions(count), region_count_on(election.date)?);
+    let (found, all) = (regions(&count.stations), region_count_on(election.date)?);
     // A partial result covers only some regions. If a stored result has accepted this finding, it must still be
     // reported.
     let is_accepted =
@@ -172,7 +162,7 @@ fn check_region_count(scope: &Scope, contest: usize, election: &Election, count:
     let needs_all = announced_regions.is_none() && (election.part.is_none() || is_accepted);
     let finding = if found.len() > all {
         let names = found.iter().map(|region| region.as_str()).collect::<Vec<_>>().join(", ");
-        Finding::new(Code::TooManyRegions, Severity::Blocking).with("names", Value::Text(names))
+        Finding::new(Code::TooManyRegions, Severity::Blocking).with_text("names", names)
     } else if needs_all && (1..all).contains(&found.len()) {
         Finding::new(Code::RegionsNotListed, Severity::Blocking)
     } else {
@@ -208,18 +198,15 @@ fn check_constituency_count(scope: &Scope, contest: usize, election: &Election) 
 /// so nobody may be declared elected before the commission has reviewed it.
 fn check_sole_candidates(scope: &Scope, contest: usize, election: &Election) -> Vec<Finding> {
     let Contest { id, kind, round, constituencies, .. } = &election.contests[contest];
-    let is_permitted = !matches!(
+    let needs_rivals = matches!(
         kind,
         ContestKind::Akim | ContestKind::President | ContestKind::MajilisConstituency | ContestKind::Senate
     );
-    if is_permitted || *round != Round::First {
+    if !needs_rivals || *round != Round::First {
         return Vec::new();
     }
-    let place = |option: &Id| {
-        let (_, span) =
-            scope.settings.contests[contest].option_spans.iter().find(|(index, _)| *index == option.as_str())?;
-        Some(scope.file.place(span.clone()))
-    };
+    let spans = &scope.settings.contests[contest].option_spans;
+    let place = |option: &Id| Some(scope.file.place(spans.get(option.as_str())?.clone()));
     let sole_candidates = constituencies.iter().filter_map(|constituency| {
         let mut contenders = constituency.options.iter().filter(|option| option.role == Role::Contender);
         contenders.next().filter(|_| contenders.next().is_none())
@@ -236,7 +223,7 @@ fn check_sole_candidates(scope: &Scope, contest: usize, election: &Election) -> 
 /// Groups a contest's stations by constituency, relying on their sort order.
 pub(crate) fn group_by_constituency(count: &ContestCount) -> impl Iterator<Item = (&Id, &[StationCount])> {
     let same_constituency = |previous: &StationCount, next: &StationCount| previous.constituency == next.constituency;
-    count.stations.chunk_by(same_constituency).filter_map(|stations| Some((&stations.first()?.constituency, stations)))
+    count.stations.chunk_by(same_constituency).map(|stations| (&stations[0].constituency, stations))
 }
 
 /// Returns the stations of one constituency.
@@ -280,7 +267,7 @@ fn options_without_votes(scope: &Scope, contest: usize, election: &Election, cou
                 .about(&count.contest)
                 .with("option", option.clone());
             match constituency {
-                Some(constituency) => finding.with("constituency", Value::Text(constituency.to_string())),
+                Some(constituency) => finding.with_text("constituency", constituency),
                 None => finding,
             }
         })
@@ -292,6 +279,6 @@ fn stations_without_region(election: &Election, count: &ContestCount) -> Option<
     (!election.regions.is_empty() && stations > 0).then(|| {
         Finding::new(Code::StationsWithoutRegion, Severity::Warning)
             .about(&count.contest)
-            .with("stations", u64::try_from(stations).unwrap_or(u64::MAX))
+            .with("stations", stations as u64)
     })
 }

@@ -9,6 +9,7 @@ use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
+use crate::doubts::FindingExt;
 use crate::unstated::ballots_cast;
 
 /// A station paired with the index of its contest.
@@ -69,7 +70,8 @@ fn is_accounted_for(count: &Count) -> bool {
         || count.account(Account::InBoxes).is_none_or(|ballots| count.votes_cast().is_ok_and(|votes| votes >= ballots))
 }
 
-fn last_component(station: &str) -> &str {
+/// Returns the name of a station without the places that qualify it.
+pub(crate) fn last_component(station: &str) -> &str {
     station.rsplit('/').next().unwrap_or(station)
 }
 
@@ -129,11 +131,7 @@ fn differences(control: &ControlFigures, stations: &[Station], election: &Electi
     let differs = |(figure, expected, (min, max)): (&str, Option<u64>, Bounds)| {
         let counted = expected?.max(min).min(max);
         let expected = expected.filter(|expected| *expected != counted)?;
-        let finding = template
-            .clone()
-            .with("figure", Value::Text(figure.to_owned()))
-            .with("expected", expected)
-            .with("counted", counted);
+        let finding = template.clone().with_text("figure", figure).with("expected", expected).with("counted", counted);
         Some(finding.with("difference", expected.abs_diff(counted)))
     };
     figures.into_iter().filter_map(differs).collect()

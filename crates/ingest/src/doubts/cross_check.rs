@@ -7,7 +7,8 @@ use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
-use crate::assemble::{Assembled, SourceGroup, StationEntry, place};
+use crate::assemble::{Assembled, SourceGroup, StationEntry};
+use crate::doubts::FindingExt;
 use crate::inputs::Inputs;
 use crate::scope::Scope;
 use saylau_manifest::{ContestSelector, Purpose};
@@ -26,8 +27,8 @@ pub(crate) fn compare(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> 
                 continue;
             }
             let comparison = Comparison { scope, contest, inputs };
-            let counted = assembled.stations.get(&(SourceGroup::Count, contest)).map_or(&[][..], Vec::as_slice);
-            let checked = checked.map_or(&[][..], Vec::as_slice);
+            let counted = assembled.stations.get(&(SourceGroup::Count, contest)).map_or_default(Vec::as_slice);
+            let checked = checked.map_or_default(Vec::as_slice);
             let summary =
                 source.ballots.flags.compares_summaries.then(|| comparison.compare_summary(counted, checked)).flatten();
             findings.extend(summary.unwrap_or_else(|| comparison.compare_stations(counted, checked)));
@@ -70,7 +71,7 @@ impl Comparison<'_> {
                 None if names.contains(station) => {
                     findings.push(
                         self.finding(Code::ConstituencyDiffers, Severity::Blocking, station, None)
-                            .with("constituency", Value::Text(entry.count.constituency.to_string())),
+                            .with_text("constituency", &entry.count.constituency),
                     );
                 }
                 None => findings.push(self.finding(Code::CheckMissing, Severity::Warning, station, None)),
@@ -80,7 +81,7 @@ impl Comparison<'_> {
         if self.scope.register.is_none() {
             let counted: BTreeSet<&Id> = counted.iter().map(|entry| &entry.count.station).collect();
             for entry in checked.iter().filter(|entry| !counted.contains(&entry.count.station)) {
-                let place = self.location(entry);
+                let place = entry.place(self.inputs);
                 findings.push(self.finding(Code::StationMissing, Severity::Blocking, &entry.count.station, place));
             }
         }
@@ -90,10 +91,11 @@ impl Comparison<'_> {
     /// Returns a finding for each differing vote count, and for each differing account that both sides report.
     fn compare_figures(&self, counted: &Count, checked: &StationEntry) -> Vec<Finding> {
         let mut differences = Vec::new();
-        let options = self.options(&checked.count.constituency);
+        let paper = self.scope.constituency(self.contest, checked.count.constituency.as_str());
+        let options = self.scope.ballot_paper(self.contest, paper.map_or(0, |(_, index)| index));
         let reference = &checked.count.count;
         for ((option, counted), reference) in options.iter().zip(&counted.votes).zip(&reference.votes) {
-            differences.push((Value::Option(option.clone()), *counted, *reference));
+            differences.push((Value::Option(option.id.clone()), *counted, *reference));
         }
         for account in Account::ALL {
             if let (Some(counted), Some(reference)) = (counted.account(account), reference.account(account)) {
@@ -105,7 +107,7 @@ impl Comparison<'_> {
             .into_iter()
             .filter(|(_, counted, reference)| counted != reference)
             .map(|(line, counted, reference)| {
-                self.finding(Code::CheckDiffers, Severity::Blocking, station, self.location(checked))
+                self.finding(Code::CheckDiffers, Severity::Blocking, station, checked.place(self.inputs))
                     .with("line", line)
                     .with("counted", counted)
                     .with("checked", reference)
@@ -113,21 +115,9 @@ impl Comparison<'_> {
             .collect()
     }
 
-    fn options(&self, constituency: &Id) -> Vec<Id> {
-        let ballot = self.scope.constituency(self.contest, constituency.as_str()).map_or(0, |(_, ballot)| ballot);
-        self.scope.ballot_paper(self.contest, ballot).iter().map(|option| option.id.clone()).collect()
-    }
-
-    fn location(&self, entry: &StationEntry) -> Option<Place> {
-        entry.origin().map(|origin| place(self.inputs, origin))
-    }
-
     fn finding(&self, code: Code, severity: Severity, station: &Id, place: Option<Place>) -> Finding {
-        let mut finding = Finding::new(code, severity)
+        Finding { place, ..Finding::new(code, severity) }
             .about(self.scope.contest_id(self.contest))
-            .station(station)
-            .with("station", Value::Text(station.to_string()));
-        finding.place = place;
-        finding
+            .for_station(station)
     }
 }

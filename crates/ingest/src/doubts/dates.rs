@@ -39,7 +39,8 @@ pub(crate) fn findings(settings: &Settings, corrections: &[Correction]) -> Vec<F
         .filter_map(|(day, contest)| Some((day?, voting_day(contest))))
         .collect();
     let late = runoffs().filter_map(|(contest, day)| check_runoff_deadline(contest, election.date, day));
-    late.chain(dates.into_iter().filter_map(|(day, voting_day)| check_not_before_vote(day, voting_day))).collect()
+    let early = dates.into_iter().filter(|(day, voting)| day < voting);
+    late.chain(early.map(|(day, voting)| notice(&msg!("decision-before-vote", day, voting)))).collect()
 }
 
 fn check_runoff_deadline(runoff: &Contest, first: Date, day: Date) -> Option<Finding> {
@@ -56,9 +57,4 @@ fn check_runoff_deadline(runoff: &Contest, first: Date, day: Date) -> Option<Fin
     };
     let warning = msg!("runoff-late", day, last, article);
     (day > last).then(|| notice(&warning).about(&runoff.id))
-}
-
-fn check_not_before_vote(day: Date, voting: Date) -> Option<Finding> {
-    let warning = msg!("decision-before-vote", day, voting);
-    (day < voting).then(|| notice(&warning))
 }

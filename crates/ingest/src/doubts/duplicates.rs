@@ -7,12 +7,13 @@ use rayon::prelude::*;
 use rustc_hash::{FxBuildHasher, FxHashMap};
 use saylau_tally::count::{Account, Count};
 use saylau_tally::finding::{Code, Finding, Severity};
-use saylau_tally::outcome::Value;
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
+use super::controls::last_component;
 use super::numbering::Numbering;
-use crate::assemble::{Assembled, SourceGroup, StationEntry, place};
+use crate::assemble::{Assembled, SourceGroup, StationEntry};
+use crate::doubts::FindingExt;
 use crate::inputs::Inputs;
 use crate::scope::Scope;
 
@@ -40,12 +41,12 @@ fn check_contest(scope: &Scope, inputs: &Inputs, contest: usize, entries: &[Stat
     let mut rows: Vec<&StationEntry> = entries.iter().filter(|entry| entry.origin().is_some()).collect();
     rows.compact_sort_by_key(|entry| entry.origin());
     let with_location = |finding: Finding, entry: &StationEntry| {
-        let mut finding = finding.about(scope.contest_id(contest)).station(&entry.count.station);
-        finding.place = entry.origin().map(|origin| place(inputs, origin));
-        finding
+        Finding { place: entry.place(inputs), ..finding }
+            .about(scope.contest_id(contest))
+            .for_station(&entry.count.station)
     };
     let sums = find_subtotals(&rows);
-    let short_name = |row: usize| rows[row].count.station.as_str().rsplit('/').next().unwrap_or_default();
+    let short_name = |row: usize| last_component(rows[row].count.station.as_str());
     let numbering = LazyCell::new(|| Numbering::infer((0..rows.len()).map(short_name)));
     for (row, others) in &sums {
         // A row named like a numbered station is counted regardless of its figures, so only warn.
@@ -57,16 +58,14 @@ fn check_contest(scope: &Scope, inputs: &Inputs, contest: usize, entries: &[Stat
         } else {
             Severity::Blocking
         };
-        let finding = Finding::new(Code::StationSumOfOthers, severity)
-            .with("station", Value::Text(rows[*row].count.station.to_string()));
+        let finding = Finding::new(Code::StationSumOfOthers, severity);
         findings.push(with_location(finding.with("stations", *others), rows[*row]));
     }
     for (row, first) in find_duplicates(&rows, scope.file.extra().flags.compares_neighbours) {
         // A lone station equals its own subtotal, which is not a duplicate.
         if !sums.contains_key(&row) && !sums.contains_key(&first) {
-            let finding = Finding::new(Code::ProtocolsAlike, Severity::Warning)
-                .with("station", Value::Text(rows[row].count.station.to_string()))
-                .with("other", Value::Text(rows[first].count.station.to_string()));
+            let finding =
+                Finding::new(Code::ProtocolsAlike, Severity::Warning).with_text("other", &rows[first].count.station);
             findings.push(with_location(finding, rows[row]));
         }
     }

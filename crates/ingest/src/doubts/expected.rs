@@ -7,12 +7,11 @@ use saylau_tally::count::ContestCount;
 use saylau_tally::election::Election;
 use saylau_tally::expected::{Expected, MissingStation, StatedBy};
 use saylau_tally::finding::{Acceptance, Code, Finding, Severity};
-use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
 use crate::doubts::completeness::needs_no_vote;
 use crate::scope::Scope;
-use saylau_manifest::{Constituencies, ContestSelector, Purpose, SourceSettings};
+use saylau_manifest::{Constituencies, Purpose};
 
 /// Computes each contest's expected and missing stations from the blocking findings. A station is no longer missing
 /// once the commission accepts that it has no protocol. A station whose protocol has no figures remains missing.
@@ -37,7 +36,7 @@ pub(crate) fn expected(
     contests
         .filter(|(contest, count)| !(count.stations.is_empty() && needs_no_vote(scope, &election.contests[*contest])))
         .filter_map(|(contest, count)| {
-            let unaccepted = by_contest.get(&count.contest).map_or(&[][..], Vec::as_slice);
+            let unaccepted = by_contest.get(&count.contest).map_or_default(Vec::as_slice);
             expected_in_contest(scope, contest, election, count, unaccepted)
         })
         .collect()
@@ -78,24 +77,21 @@ fn expected_in_contest(
     // The number of stations in a missing part is unknown, so the part is listed like a missing region.
     let parts = open.iter().filter(|finding| finding.code == Code::PartMissing);
     let regions: Vec<Id> = regions
-        .filter_map(|finding| match finding.values.get("region") {
-            Some(Value::Text(region)) => election.regions.iter().find(|listed| listed.id.as_str() == region),
-            _ => None,
-        })
+        .filter_map(|finding| finding.text("region"))
+        .filter_map(|region| election.regions.iter().find(|listed| listed.id.as_str() == region))
         .map(|region| region.id.clone())
         .chain(parts.filter_map(|finding| Id::new(finding.text("part")?).ok()))
         .collect();
-    let to_u64 = |count: usize| u64::try_from(count).unwrap_or(u64::MAX);
-    let total = to_u64(count.stations.len()).saturating_add(to_u64(missing.len()));
+    let total = (count.stations.len() + missing.len()) as u64;
     let mut reported = None;
     let (stated_by, stations) = if register_lists_stations(scope, contest) {
         (StatedBy::Register, Some(total))
     } else if let Some(stations) = stated_stations(scope, contest) {
         reported = scope.settings.reported;
-        let total = reported.map_or(total, |reported| reported.saturating_add(to_u64(missing.len())));
+        let total = reported.map_or(total, |reported| reported.saturating_add(missing.len() as u64));
         let differs = open.iter().any(|finding| finding.code == Code::StationsNotAsStated);
         let excluded = election.contests[contest].annulments.iter().filter(|annulment| !annulment.votes_again);
-        let stations = stations.saturating_sub(to_u64(excluded.map(|annulment| annulment.stations.len()).sum()));
+        let stations = stations.saturating_sub(excluded.map(|annulment| annulment.stations.len() as u64).sum());
         (StatedBy::Number, Some(if differs { stations.max(total) } else { total }))
     } else if missing.is_empty() && regions.is_empty() {
         return None;
@@ -125,21 +121,17 @@ fn missing_station(scope: &Scope, contest: usize, station: &Id, rejected: bool) 
 
 /// Returns `true` if a contest is counted from ballots.
 fn is_counted_from_ballots(scope: &Scope, contest: usize) -> bool {
-    let sources = scope.settings.sources.iter().filter(|source| source.purpose == Purpose::Count);
-    let covers_contest = |source: &&SourceSettings| match source.contest {
-        ContestSelector::Fixed(only) => only == contest,
-        ContestSelector::Columns(_) | ContestSelector::File => true,
-    };
-    sources.filter(covers_contest).any(|source| source.layout.contains_ballots())
+    scope.settings.sources.iter().any(|source| {
+        source.purpose == Purpose::Count && source.contest.may_cover(contest) && source.layout.contains_ballots()
+    })
 }
 
 /// Returns `true` if the register specifies which stations take part in a contest.
 pub(crate) fn register_lists_stations(scope: &Scope, contest: usize) -> bool {
     let nation = scope.settings.contests[contest].constituencies == Constituencies::Nation;
-    let lists_stations = |register: &crate::register::Register| {
+    scope.register.is_some_and(|register| {
         nation || register.stations.iter().any(|station| station.constituencies[contest].is_some())
-    };
-    scope.register.is_some_and(lists_stations)
+    })
 }
 
 /// Returns the number of stations stated in `election.toml`, or `None` for a second round in which only some
@@ -153,8 +145,7 @@ fn stated_stations(scope: &Scope, contest: usize) -> Option<u64> {
 /// Returns a blocking finding if the number of counted stations differs from the one in `election.toml`.
 pub(crate) fn check_station_count(scope: &Scope, contest: usize, count: &ContestCount) -> Option<Finding> {
     let stated = stated_stations(scope, contest)?;
-    let rows = u64::try_from(count.stations.len()).unwrap_or(u64::MAX);
-    let counted = scope.settings.reported.unwrap_or(rows);
+    let counted = scope.settings.reported.unwrap_or(count.stations.len() as u64);
     (counted != stated).then(|| {
         Finding::new(Code::StationsNotAsStated, Severity::Blocking)
             .about(&count.contest)

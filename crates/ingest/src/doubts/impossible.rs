@@ -8,9 +8,9 @@ use std::collections::BTreeMap;
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{Constituency, Contest, ContestKind, Election};
 use saylau_tally::finding::{Code, Finding, Severity};
-use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
+use crate::doubts::FindingExt;
 use crate::doubts::completeness::stations_in;
 use crate::unstated;
 
@@ -55,11 +55,7 @@ pub(crate) fn excess_votes(count: &Count, votes_each: u64) -> Option<Finding> {
 
 /// Adds the constituency to a finding, unless it is the whole nation.
 pub(crate) fn with_constituency(finding: Finding, constituency: &Id) -> Finding {
-    if *constituency == Id::nation() {
-        finding
-    } else {
-        finding.with("constituency", Value::Text(constituency.to_string()))
-    }
+    if *constituency == Id::nation() { finding } else { finding.with_text("constituency", constituency) }
 }
 
 /// Returns the number of eligible voters in a constituency, if known. A Senate second round is held on the same day, so
@@ -86,7 +82,7 @@ fn check_station(contest: &Contest, station: &StationCount) -> Option<Finding> {
     let voters = registered_voters([station]).filter(|_| station.count.account(Account::InBoxes).is_none());
     let ballots = voters.map(|_| ballots(contest, [station]));
     let finding = check_at_most(Code::StationOverVoters, ("ballots", ballots), ("voters", voters))?;
-    let finding = finding.station(&station.station).with("station", Value::Text(station.station.to_string()));
+    let finding = finding.for_station(&station.station);
     Some(Finding { severity: Severity::Warning, ..finding })
 }
 
@@ -119,7 +115,7 @@ fn check_regions(contest: &Contest, count: &ContestCount, reported: &[Finding]) 
         let finding = check_at_most(Code::MoreBallotsThanVoters, ("ballots", Some(ballots)), ("voters", voters))?;
         let is_same =
             |other: &Finding| finding.values.iter().all(|(name, value)| other.values.get(name) == Some(value));
-        (!reported.iter().any(is_same)).then(|| finding.clone().with("region", Value::Text(region.to_string())))
+        (!reported.iter().any(is_same)).then(|| finding.clone().with_text("region", region))
     });
     too_many.collect()
 }

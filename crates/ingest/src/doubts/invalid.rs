@@ -24,8 +24,7 @@ use crate::unstated::ballots_cast;
 const MAX_PLAUSIBLE_PERCENT: u128 = 5;
 
 /// Reports contests with unreported invalid ballots, and warns if those ballots could change an outcome. `filled`
-/// contains, per contest, the indices of the stations that do not report them. `lists` is the serialised party list
-/// settings.
+/// contains, per contest, the indices of the stations that do not report them.
 pub(crate) fn check(
     scope: &Scope,
     election: &Election,
@@ -57,13 +56,10 @@ pub(crate) fn check(
 fn note(stations: &[&StationCount], all: usize) -> Message {
     let has_some = stations.iter().any(|station| station.count.account(Account::Invalid) != Some(0));
     let beyond = if has_some { msg!("except-blank-and-overvoted") } else { Message::default() };
-    match stations.len() {
-        some if some == all => {
-            msg!("no-invalid-ballots-stated", beyond)
-        }
-        some => {
-            msg!("some-invalid-ballots-unstated", some, all, beyond)
-        }
+    if stations.len() == all {
+        msg!("no-invalid-ballots-stated", beyond)
+    } else {
+        msg!("some-invalid-ballots-unstated", some = stations.len(), all, beyond)
     }
 }
 
@@ -87,13 +83,12 @@ fn warnings(
     };
     // If the edition in force has no rule for the contest, only an earlier edition can decide it.
     let in_force = scope.edition().or(Edition::all().first());
-    let (edition, before) = in_force.into_iter().chain(Edition::all().iter().rev()).find_map(|edition| {
-        let case = Case { contest, sums: &sums, first_round: None, regions: &election.regions, decisions };
-        let case = first.as_ref().map_or(case, |(contest, sums)| Case { contest, sums, ..case });
-        try_decide(case, edition).map(|before| (edition, before))
-    })?;
+    let own = Case { contest, sums: &sums, first_round: None, regions: &election.regions, decisions };
+    let earliest = first.as_ref().map_or(own, |(contest, sums)| Case { contest, sums, ..own });
+    let mut editions = in_force.into_iter().chain(Edition::all().iter().rev());
+    let (edition, before) = editions.find_map(|edition| Some((edition, try_decide(earliest, edition)?)))?;
     let first_round = first.as_ref().map(|(contest, sums)| (*contest, sums, &before[..]));
-    let baseline = Case { contest, sums: &sums, first_round, regions: &election.regions, decisions };
+    let baseline = Case { first_round, ..own };
     if contest.has_national_threshold() {
         let fewest = min_to_change_nationally(baseline, stations, edition);
         return Some(fewest.map(|fewest| warning(election, contest, None, fewest)).into_iter().collect());

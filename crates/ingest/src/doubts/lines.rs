@@ -11,12 +11,15 @@ use saylau_manifest::{ElectionFile, FILE, Settings, SourceSettings};
 use saylau_sources::folder::{Folder, ReadFile, is_meant};
 use saylau_sources::opening::OpenSettings;
 
+/// The text of lines, by file and line number.
+type LineTexts = BTreeMap<(String, u64), String>;
+
 /// The maximum number of bytes kept per line. Longer lines are truncated.
 const MAX_LINE_BYTES: u64 = 1 << 16;
 
 /// Reads the text of the lines at `places` from an election folder, keyed by (file, line number). Lines that cannot
 /// be read are omitted; their locations can still be shown.
-pub fn lines_at<'p>(folder: &Path, places: impl IntoIterator<Item = &'p Place>) -> BTreeMap<(String, u64), String> {
+pub fn lines_at<'p>(folder: &Path, places: impl IntoIterator<Item = &'p Place>) -> LineTexts {
     let mut wanted: BTreeMap<&str, BTreeSet<u64>> = BTreeMap::new();
     for place in places {
         wanted.entry(&place.file).or_default().insert(place.line);
@@ -25,10 +28,10 @@ pub fn lines_at<'p>(folder: &Path, places: impl IntoIterator<Item = &'p Place>) 
     let Ok(folder) = Folder::open(folder) else { return found };
     let Some(settings) = read_settings(&folder) else { return found };
     for (file, lines) in wanted {
-        for (line, text) in
-            read_file_lines(&folder, file, &opening_options(&settings, file), &lines).unwrap_or_default()
+        if let Ok(path) = folder.input(file)
+            && let Ok(opened) = path.stream(file, &opening_options(&settings, file))
         {
-            found.insert((file.to_owned(), line), text);
+            found.extend(read_lines(BufReader::with_capacity(1 << 16, opened.text), file, &lines).unwrap_or_default());
         }
     }
     found
@@ -39,11 +42,7 @@ const MAX_LINES_PER_CODE: usize = 100;
 
 /// Returns the lines that the first findings of each code refer to, from files still in memory. Ballots are secret. The
 /// text of streamed ballot files is not retained, but this function does not filter out other ballot files.
-pub(crate) fn for_findings(
-    inputs: &Inputs,
-    files: &[ReadFile],
-    findings: &[Finding],
-) -> BTreeMap<(String, u64), String> {
+pub(crate) fn for_findings(inputs: &Inputs, files: &[ReadFile], findings: &[Finding]) -> LineTexts {
     let mut wanted: BTreeMap<&str, BTreeSet<u64>> = BTreeMap::new();
     let mut kept: BTreeMap<&str, usize> = BTreeMap::new();
     for finding in findings {
@@ -59,9 +58,7 @@ pub(crate) fn for_findings(
         // If several sheets of a workbook are in use, use the first.
         let Some(lines) = wanted.remove(file.path.as_str()) else { continue };
         let text = read.bytes.as_ref().map_or_default(|bytes| bytes.content.as_slice());
-        for (number, text) in read_lines(text, &lines).unwrap_or_default() {
-            found.insert((file.path.clone(), number), text);
-        }
+        found.extend(read_lines(text, &file.path, &lines).unwrap_or_default());
     }
     found
 }
@@ -81,23 +78,10 @@ fn opening_options(settings: &Settings, file: &str) -> OpenSettings {
     openings.next().cloned().unwrap_or_default()
 }
 
-fn read_file_lines(
-    folder: &Folder,
-    file: &str,
-    wanted: &OpenSettings,
-    lines: &BTreeSet<u64>,
-) -> Option<Vec<(u64, String)>> {
-    let path = folder.input(file).ok()?;
-    read_lines(BufReader::with_capacity(1 << 16, path.stream(file, wanted).ok()?.text), lines)
-}
-
 /// Reads the lines with these 1-based numbers, ignoring numbers past the end of the text.
-fn read_lines(mut reader: impl BufRead, lines: &BTreeSet<u64>) -> Option<Vec<(u64, String)>> {
-    let mut found = Vec::new();
-    let mut number = 0;
-    let last = *lines.last()?;
-    while number < last {
-        number += 1;
+fn read_lines(mut reader: impl BufRead, file: &str, lines: &BTreeSet<u64>) -> Option<LineTexts> {
+    let mut found = BTreeMap::new();
+    for number in 1..=*lines.last()? {
         let mut line = Vec::new();
         if (&mut reader).take(MAX_LINE_BYTES).read_until(b'\n', &mut line).ok()? == 0 {
             break;
@@ -110,7 +94,7 @@ fn read_lines(mut reader: impl BufRead, lines: &BTreeSet<u64>) -> Option<Vec<(u6
             let text = text.trim_start_matches('\u{feff}').trim_end_matches(['\r', '\n']);
             // For JSON Lines, a generated header precedes the first row on line 1.
             let row = text.split_once('\r').filter(|_| number == 1).map_or(text, |(_, row)| row);
-            found.push((number, row.to_owned()));
+            found.insert((file.to_owned(), number), row.to_owned());
         }
     }
     Some(found)

@@ -18,3 +18,28 @@ pub(crate) mod runoff;
 pub(crate) mod skipped;
 pub(crate) mod truncation;
 pub(crate) mod uncounted;
+
+use std::fmt::Display;
+
+use saylau_tally::finding::Finding;
+use saylau_tally::outcome::Value;
+use saylau_tally::text::Id;
+
+/// Builder methods for the text arguments of a finding's message.
+pub(crate) trait FindingExt {
+    /// Adds a named text.
+    fn with_text(self, name: &str, text: impl Display) -> Self;
+
+    /// Sets the affected station, and adds its name as the argument `station`.
+    fn for_station(self, station: &Id) -> Self;
+}
+
+impl FindingExt for Finding {
+    fn with_text(self, name: &str, text: impl Display) -> Self {
+        self.with(name, Value::Text(text.to_string()))
+    }
+
+    fn for_station(self, station: &Id) -> Self {
+        self.station(station).with_text("station", station)
+    }
+}

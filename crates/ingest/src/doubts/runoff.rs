@@ -1,15 +1,15 @@
 //! Checks a second round against the first round, whose stations serve as the reference if there is no other list.
 
-use std::collections::{BTreeSet, HashSet};
+use std::collections::HashSet;
 
 use saylau_manifest::Assumption;
 use saylau_tally::count::{ContestCount, StationCount};
 use saylau_tally::election::Election;
 use saylau_tally::finding::{Code, Finding, Severity};
-use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
-use crate::doubts::completeness::{group_by_constituency, rejected_stations, stations_in};
+use crate::doubts::FindingExt;
+use crate::doubts::completeness::{group_by_constituency, regions, rejected_stations, stations_in};
 use crate::doubts::expected::register_lists_stations;
 use crate::doubts::impossible::with_constituency;
 use crate::readers::source_rows::SetAsideRow;
@@ -41,7 +41,7 @@ pub(crate) fn missing_since_first_round(
             previous
                 .iter()
                 .filter(|entry| !is_counted(entry) && !rejected.contains(&entry.station))
-                .map(missing_station)
+                .map(|entry| Finding::new(Code::RunoffLacksStation, Severity::Blocking).for_station(&entry.station))
                 .collect()
         } else {
             // A round without regions is only a grand total, so missing regions cannot be detected.
@@ -49,24 +49,11 @@ pub(crate) fn missing_since_first_round(
             regions(previous)
                 .difference(&current)
                 .filter(|_| !current.is_empty())
-                .map(|region| missing_region(region))
+                .map(|region| Finding::new(Code::RunoffLacksRegion, Severity::Blocking).with_text("region", region))
                 .collect()
         };
         findings
             .extend(missing.into_iter().map(|finding| with_constituency(finding, constituency).about(&second.contest)));
     }
     findings
-}
-
-fn regions(stations: &[StationCount]) -> BTreeSet<&Id> {
-    stations.iter().filter_map(|station| station.region.as_ref()).collect()
-}
-
-fn missing_station(StationCount { station, .. }: &StationCount) -> Finding {
-    let finding = Finding::new(Code::RunoffLacksStation, Severity::Blocking);
-    finding.station(station).with("station", Value::Text(station.to_string()))
-}
-
-fn missing_region(region: &Id) -> Finding {
-    Finding::new(Code::RunoffLacksRegion, Severity::Blocking).with("region", Value::Text(region.to_string()))
 }

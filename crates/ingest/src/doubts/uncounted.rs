@@ -5,18 +5,15 @@ use std::collections::BTreeSet;
 use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::{Contest, ContestKind, Election, FilledBy};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
-use saylau_tally::outcome::Value;
 use saylau_tally::rules::CustomRule;
 use saylau_tally::text::Id;
 
+use crate::doubts::FindingExt;
 use crate::readers::unused::UnusedColumnSet;
 use saylau_manifest::Settings;
 
 /// The maximum number of headers listed in a finding.
 const MAX_LISTED_HEADERS: usize = 20;
-
-/// The code of the note on unused columns. A commission accepts it to confirm that the columns are not votes.
-const UNUSED_COLUMNS_CODE: Code = Code::ColumnsUnused;
 
 /// Reports the unused columns of each set of similar files, and warns about those that may contain votes. The finding
 /// blocks certification if those votes could change the winner.
@@ -26,12 +23,13 @@ pub(crate) fn findings(
     election: &Election,
     counts: &[ContestCount],
 ) -> Vec<Finding> {
-    let explained = settings.acceptances.iter().any(|(_, acceptance)| acceptance.code == UNUSED_COLUMNS_CODE);
+    // A commission accepts this note to confirm that the columns are not votes.
+    let explained = settings.acceptances.iter().any(|(_, acceptance)| acceptance.code == Code::ColumnsUnused);
     let mut findings = Vec::new();
     for files in unused {
         let names: Vec<&str> = files.columns.keys().map(|(_, name)| name.as_str()).collect();
         findings.push(finding(
-            if files.is_transposed { Code::LinesUnused } else { UNUSED_COLUMNS_CODE },
+            if files.is_transposed { Code::LinesUnused } else { Code::ColumnsUnused },
             Severity::Note,
             files,
             &names,
@@ -52,8 +50,8 @@ pub(crate) fn findings(
         let choices = files.with_choices(&positions);
         let finding = finding(Code::ColumnsMayBeVotes, severity, files, &names);
         let listed = positions.iter().map(usize::to_string).collect::<Vec<_>>().join(", ");
-        let finding = finding.with("positions", Value::Text(listed));
-        findings.push(finding.with("choices", Value::Text(format_ranges(&choices))));
+        let finding = finding.with_text("positions", listed);
+        findings.push(finding.with_text("choices", format_ranges(&choices)));
     }
     findings
 }
@@ -64,21 +62,17 @@ fn finding(code: Code, severity: Severity, files: &UnusedColumnSet, names: &[&st
         listed.push_str(", …");
     }
     let place = Place { file: files.first.to_owned(), line: 1, column: None };
-    Finding::new(code, severity).at(place).with("columns", Value::Text(listed)).with("files", files.files)
+    Finding::new(code, severity).at(place).with_text("columns", listed).with("files", files.files)
 }
 
 /// Formats positions as ranges in command-line syntax: `2-5,7`.
 fn format_ranges(positions: &BTreeSet<usize>) -> String {
-    let mut runs: Vec<(usize, usize)> = Vec::new();
-    for &position in positions {
-        match runs.last_mut() {
-            Some((_, last)) if *last + 1 == position => *last = position,
-            _ => runs.push((position, position)),
-        }
-    }
-    let run =
-        |(first, last): &(usize, usize)| if first == last { first.to_string() } else { format!("{first}-{last}") };
-    runs.iter().map(run).collect::<Vec<_>>().join(",")
+    let positions: Vec<usize> = positions.iter().copied().collect();
+    let run = |run: &[usize]| match run {
+        [first, .., last] => format!("{first}-{last}"),
+        _ => run[0].to_string(),
+    };
+    positions.chunk_by(|previous, next| previous + 1 == *next).map(run).collect::<Vec<_>>().join(",")
 }
 
 /// Returns `true` if `votes` for a candidate missing from the ballot paper could change who wins a constituency.
