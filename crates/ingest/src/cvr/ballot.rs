@@ -1,5 +1,6 @@
 //! The format-independent ballot model (contests, choices, marks) and the [`Take`] trait that consumes ballots.
 
+use rustc_hash::FxHashMap;
 use saylau_manifest::SourceFlags;
 use saylau_sources::error::Error;
 use saylau_sources::sheet::{Row, Sheet};
@@ -8,7 +9,7 @@ use saylau_i18n::message::Message;
 use saylau_sources::reason::Reason;
 
 /// A contest as an export defines it.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Contest {
     /// The contest's name.
     pub name: String,
@@ -28,8 +29,50 @@ pub(crate) struct Contest {
     pub choices: Vec<Choice>,
 }
 
+impl Contest {
+    /// Creates a contest without choices, identified by its name.
+    pub(crate) fn named(name: &str) -> Self {
+        Self { name: name.to_owned(), id: name.to_owned(), ..Self::default() }
+    }
+
+    /// Returns the index of the first choice for which `is_same` holds, or else appends `choice`.
+    pub(crate) fn find_or_add(&mut self, choice: Choice, is_same: impl Fn(&Choice, &Choice) -> bool) -> usize {
+        self.choices.iter().position(|other| is_same(other, &choice)).unwrap_or_else(|| {
+            self.choices.push(choice);
+            self.choices.len() - 1
+        })
+    }
+}
+
+/// The contests and choices discovered so far, each under a key such as its identifier or its name in lower case.
+#[derive(Default)]
+pub(crate) struct ContestRegistry {
+    pub contests: Vec<Contest>,
+    by_key: FxHashMap<String, usize>,
+    pub choices: FxHashMap<(usize, String), usize>,
+}
+
+impl ContestRegistry {
+    /// Returns the index of the contest with this key, which `new` creates if there is none.
+    pub(crate) fn contest_index(&mut self, key: String, new: impl FnOnce() -> Contest) -> usize {
+        *self.by_key.entry(key).or_insert_with(|| {
+            self.contests.push(new());
+            self.contests.len() - 1
+        })
+    }
+
+    /// Returns the index of the choice with this key in `contest`, which `new` creates if there is none.
+    pub(crate) fn choice_index(&mut self, contest: usize, key: String, new: impl FnOnce() -> Choice) -> usize {
+        let choices = &mut self.contests[contest].choices;
+        *self.choices.entry((contest, key)).or_insert_with(|| {
+            choices.push(new());
+            choices.len() - 1
+        })
+    }
+}
+
 /// A candidate or option in a contest.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Default)]
 pub(crate) struct Choice {
     /// The choice's name; empty for an unnamed write-in line.
     pub name: String,
@@ -60,8 +103,20 @@ pub(crate) struct Ballot<'a> {
     pub answers: Result<&'a [Answer], Reason>,
 }
 
+impl<'a> Ballot<'a> {
+    /// Creates the ballot of a row in an export that is a single table.
+    pub(crate) fn in_table(row: &'a Row<'a>, times: u64, answers: Result<&'a [Answer], Reason>) -> Self {
+        Self { file: 0, row, column: None, times, answers }
+    }
+
+    /// Returns the answers, or none if the ballot is unreadable.
+    pub(crate) fn readable_answers(&self) -> &'a [Answer] {
+        self.answers.as_ref().map_or_default(|answers| *answers)
+    }
+}
+
 /// A ballot's marks in one of its contests.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 pub(crate) struct Answer {
     /// The index of the contest in the export's contest list.
     pub contest: usize,
@@ -69,8 +124,15 @@ pub(crate) struct Answer {
     pub marks: Result<Marks, Reason>,
 }
 
+impl Answer {
+    /// Returns the votes, or none if the marks are unreadable.
+    pub(crate) fn votes(&self) -> &[Vote] {
+        self.marks.as_ref().map_or(&[], |marks| &marks.votes)
+    }
+}
+
 /// The marks of one ballot in one contest.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
+#[derive(Clone, Default, PartialEq, Eq, Hash)]
 pub(crate) struct Marks {
     /// The marks that count as votes.
     pub votes: Vec<Vote>,
@@ -85,8 +147,17 @@ pub(crate) struct Marks {
     pub undecided: bool,
 }
 
+impl Marks {
+    /// Adds `vote` unless it is there already: a name repeated at one rank is one vote.
+    pub(crate) fn add_vote(&mut self, vote: Vote) {
+        if !self.votes.contains(&vote) {
+            self.votes.push(vote);
+        }
+    }
+}
+
 /// A mark that counts as a vote.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) struct Vote {
     /// The index of the choice in its contest.
     pub choice: usize,
@@ -97,7 +168,7 @@ pub(crate) struct Vote {
 }
 
 /// Why a voting system rejected a ballot's marks in a contest.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) enum Verdict {
     /// The voter marked more choices than allowed.
     Overvoted,

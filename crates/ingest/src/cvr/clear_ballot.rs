@@ -41,8 +41,11 @@ fn parse_choice_header(header: &str) -> Option<(Contest, String, u64)> {
     let at = parts.iter().position(|part| votes(part).is_some())?;
     let (title, rest) = (&parts[..at], &parts[at + 1..]);
     let (title, rank) = match title {
-        [title @ .., rank] if !title.is_empty() && rank.trim().parse::<u64>().is_ok() => {
-            (title, rank.trim().parse().ok())
+        [title @ .., rank]
+            if !title.is_empty()
+                && let Ok(rank) = rank.trim().parse() =>
+        {
+            (title, Some(rank))
         }
         title => (title, None),
     };
@@ -53,7 +56,7 @@ fn parse_choice_header(header: &str) -> Option<(Contest, String, u64)> {
     };
     // In a ranked contest this number is the seats, not the votes per voter.
     let votes_each = votes(parts[at]).filter(|_| rank.is_none());
-    let contest = Contest { name: title.clone(), id: title, votes_each, ..Contest::default() };
+    let contest = Contest { votes_each, ..Contest::named(&title) };
     Some((contest, folded(&name), rank.unwrap_or(1)))
 }
 

@@ -1,6 +1,6 @@
 //! Summarises an export (system, contests, ballot origins) so that an election can be drafted from it.
 
-use csv::{Writer, WriterBuilder};
+use csv::Writer;
 
 use super::ballot::{Ballot, CachedRow, Contest, Needs, Take};
 use super::sums::{Beside, Sums, SumsBuilder};
@@ -72,10 +72,9 @@ pub(crate) fn survey(
     beside: Beside,
 ) -> Result<Option<Survey>, Error> {
     let most = usize::try_from(most).unwrap_or(usize::MAX);
-    let table = WriterBuilder::new().from_writer(Vec::new());
     let mut surveyor = Surveyor {
         members: Vec::new(),
-        table,
+        table: Writer::from_writer(Vec::new()),
         most,
         ballots: 0,
         was_read: false,
@@ -88,26 +87,28 @@ pub(crate) fn survey(
     };
     let Some((system, read)) = read_by(form, files, wanted, None, &mut surveyor)? else { return Ok(None) };
     let Surveyor { table, contests, seen_contests, doubts, summing: SumsBuilder { sums, .. }, .. } = surveyor;
-    let members = table.into_inner().map_err(|_| Error::internal("a table cannot be written to memory"))?;
-    let namesakes = |name: &str| contests.iter().filter(|contest| contest.name == name).count();
+    let members = table.into_inner().map_err(write_error)?;
+    // Contests that share a name go by their identifiers.
+    let label = |Contest { name, id, .. }: &Contest| {
+        if contests.iter().filter(|other| other.name == *name).count() == 1 { name } else { id }.clone()
+    };
     // An export may list a whole state's contests; drop those that are on none of these ballots.
     let on_ballots = contests
         .iter()
         .enumerate()
         .filter(|(at, _)| seen_contests.is_empty() || seen_contests.get(*at).is_some_and(Option::is_some));
     let names = |&(contest, choice): &(usize, Option<usize>)| {
-        let Contest { name, id, choices, .. } = &contests[contest];
+        let choices = &contests[contest].choices;
         let choice = choice.map(|at| if choices[at].write_in { WRITE_IN } else { &choices[at].name });
-        (if namesakes(name) == 1 { name } else { id }.clone(), choice.unwrap_or_default().to_owned())
+        (label(&contests[contest]), choice.unwrap_or_default().to_owned())
     };
     let names = sums.choices.iter().map(names).collect();
-    let contests =
-        on_ballots.map(|(_, contest)| summarise_contest(system, contest, namesakes(&contest.name) == 1)).collect();
+    let contests = on_ballots.map(|(_, contest)| summarise_contest(system, contest, label(contest))).collect();
     Ok(Some(Survey { described: Described { system, contests, members, read }, sums, names, doubts }))
 }
 
-/// Builds the summary of a contest. `only` says that its name is unique; otherwise its identifier serves as the name.
-fn summarise_contest(system: System, contest: &Contest, only: bool) -> FileContest {
+/// Builds the summary of a contest under the given name.
+fn summarise_contest(system: System, contest: &Contest, name: String) -> FileContest {
     let mut choices: Vec<String> = Vec::new();
     let named = contest.choices.iter().filter(|choice| !choice.write_in && !choice.name.is_empty());
     for choice in named {
@@ -122,9 +123,8 @@ fn summarise_contest(system: System, contest: &Contest, only: bool) -> FileConte
     if contest.choices.iter().any(|choice| choice.write_in) {
         choices.push(WRITE_IN.to_owned());
     }
-    let name = if only { &contest.name } else { &contest.id };
     FileContest {
-        name: name.clone(),
+        name,
         votes_each: contest.votes_each.or(contest.votes_found).filter(|_| !contest.ranked).unwrap_or(1),
         votes_found: contest.votes_each.is_none() && contest.votes_found.is_some(),
         ranked: contest.ranked,
@@ -152,10 +152,8 @@ struct Surveyor<'b> {
     doubts: Vec<Message>,
 }
 
-impl Surveyor<'_> {
-    fn write<'c>(&mut self, cells: impl Iterator<Item = &'c [u8]>) -> Result<(), Error> {
-        self.table.write_record(cells).map_err(|_| Error::internal("a table cannot be written to memory"))
-    }
+fn write_error<E>(_: E) -> Error {
+    Error::internal("a table cannot be written to memory")
 }
 
 impl Take for Surveyor<'_> {
@@ -164,20 +162,19 @@ impl Take for Surveyor<'_> {
         if self.summing.sums.headers.is_empty() {
             self.summing.begin(sheet.headers(), members, self.beside);
         }
-        let names: Vec<&str> = members.iter().map(|&column| sheet.headers()[column].as_str()).collect();
+        let names = members.iter().map(|&column| sheet.headers()[column].as_str());
         // Without origin columns, number the ballots so that the sample still shows how many there are.
-        self.write(names.iter().copied().chain(names.is_empty().then_some(NUMBER_HEADER)).map(str::as_bytes))
+        self.table.write_record(names.chain(members.is_empty().then_some(NUMBER_HEADER))).map_err(write_error)
     }
 
     fn ballot(&mut self, _: &[Contest], ballot: &Ballot) -> Result<(), Error> {
         self.was_read = ballot.answers.is_ok();
-        for answer in ballot.answers.as_ref().map_or_default(|answers| *answers) {
+        for answer in ballot.readable_answers() {
             if self.seen_contests.len() <= answer.contest {
                 self.seen_contests.resize(answer.contest + 1, None);
             }
             let is_ranked = self.seen_contests[answer.contest].get_or_insert(false);
-            let votes = answer.marks.as_ref().map_or_default(|marks| marks.votes.as_slice());
-            *is_ranked = *is_ranked || votes.iter().any(|vote| vote.rank != 1);
+            *is_ranked = *is_ranked || answer.votes().iter().any(|vote| vote.rank != 1);
         }
         if ballot.row.malformed.is_some() {
             return Ok(());
@@ -193,11 +190,8 @@ impl Take for Surveyor<'_> {
             return Ok(());
         }
         let number = self.members.is_empty().then(|| self.ballots.to_string());
-        let members = std::mem::take(&mut self.members);
-        let cells = members.iter().map(|&column| ballot.row.cell(column));
-        let written = self.write(cells.chain(number.as_deref().map(str::as_bytes)));
-        self.members = members;
-        written
+        let cells = self.members.iter().map(|&column| ballot.row.cell(column));
+        self.table.write_record(cells.chain(number.as_deref().map(str::as_bytes))).map_err(write_error)
     }
 
     fn needs(&self) -> Option<Needs> {

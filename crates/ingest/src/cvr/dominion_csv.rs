@@ -88,8 +88,7 @@ pub(crate) fn layout_from_rows(titles: &[String], choices: Option<&Vec<String>>,
         let ranked = number_after(&title, "number of ranks=") > Some(1);
         let (name, rank) = split_rank(&choice).filter(|_| ranked).unwrap_or((&choice, 1));
         let votes_each = votes_each(&title).filter(|_| !ranked);
-        let contest =
-            Contest { name: strip_parameters(&title).to_owned(), id: title.clone(), votes_each, ..Contest::default() };
+        let contest = Contest { name: strip_parameters(&title).to_owned(), votes_each, ..Contest::named(&title) };
         columns.add_column(column, contest, name, Some(rank));
     }
     columns

@@ -14,10 +14,10 @@ use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote,
 use super::export::Parts;
 use super::json::Scalar;
 use super::position::Position;
-use super::{header_only_file, json, row_place};
+use super::{begin_records, header_only_file, json, row_place};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::reason::Reason;
-use saylau_sources::sheet::{Shape, Sheet};
+use saylau_sources::sheet::Sheet;
 
 /// The names under which a ballot's origin fields are exposed as columns.
 const MEMBERS: [&str; 7] =
@@ -127,8 +127,7 @@ pub(crate) fn read(parts: &mut Parts, take: &mut dyn Take) -> Result<(), Error> 
     let exports: Vec<usize> = (0..parts.len()).filter(|&part| is_ballot_file(parts.name(part))).collect();
     let mut manifests = Manifests::read(parts)?;
     let header = header_only_file(parts.name(exports.first().copied().unwrap_or(0)), &MEMBERS);
-    let sheet = Sheet::open(&header, Shape { delimiter: b',', header_rows: 1 })?;
-    take.begin(&sheet, &(0..MEMBERS.len()).collect::<Vec<_>>())?;
+    let sheet = begin_records(&header, take)?;
     let mut deferred = Vec::new();
     for part in exports {
         let file = parts.file(part);
@@ -182,12 +181,12 @@ impl Manifests {
         }
         for entry in read_manifest(parts, "CandidateManifest.json", true)? {
             let Some(&contest) = entry.contest_id.and_then(|id| contest_indices.get(&id)) else { continue };
-            let contest_of: &mut Contest = &mut contests[contest];
-            candidates.insert(entry.id, (contest, contest_of.choices.len()));
+            let choices = &mut contests[contest].choices;
+            candidates.insert(entry.id, (contest, choices.len()));
             let name = folded(&entry.description);
             let write_in =
                 entry.kind.as_ref().is_some_and(|kind| kind.eq_ignore_ascii_case("WriteIn")) || is_write_in(&name);
-            contest_of.choices.push(Choice { name, id: entry.id.to_string(), write_in });
+            choices.push(Choice { name, id: entry.id.to_string(), write_in });
         }
         let mut described = |manifest| -> Result<BTreeMap<i64, String>, Error> {
             Ok(read_manifest(parts, manifest, false)?.into_iter().map(|entry| (entry.id, entry.description)).collect())
@@ -249,17 +248,16 @@ impl Manifests {
     ) -> Result<(), Error> {
         let Session { tabulator_id, batch_id, record_id, .. } = session;
         let current = session.current();
-        let id = format!("{}-{}-{}", tabulator_id.0, batch_id.0, record_id.0);
         // If the record id is redacted, the ballots of a batch have no unique id.
         let has_record_id = record_id.0.bytes().all(|byte| byte.is_ascii_digit());
         let name = |names: &BTreeMap<i64, String>, id: Option<i64>| {
-            id.map_or_else(String::new, |id| names.get(&id).cloned().unwrap_or_else(|| id.to_string()))
+            id.map_or_default(|id| names.get(&id).cloned().unwrap_or_else(|| id.to_string()))
         };
         let cells = [
             tabulator_id.0.clone(),
             batch_id.0.clone(),
             record_id.0.clone(),
-            if has_record_id { id.clone() } else { String::new() },
+            if has_record_id { format!("{}-{}-{}", tabulator_id.0, batch_id.0, record_id.0) } else { String::new() },
             name(&self.groups, session.counting_group_id),
             name(&self.portions, current.and_then(|state| state.precinct_portion_id)),
             name(&self.types, current.and_then(|state| state.ballot_type_id)),
@@ -280,6 +278,8 @@ impl Manifests {
         let ranked = self.contests[contest].ranked;
         let mut marks = Marks::default();
         for mark in &marked.marks {
+            let choice =
+                self.candidates.get(&mark.candidate_id).filter(|(own, _)| *own == contest).map(|(_, choice)| *choice);
             // If no later preference is ever flagged as a vote, the flag only shows what counted in round one.
             let at_its_rank = || {
                 let not_counted_yet = mark.is_later_preference() && !self.later_votes_flagged.contains(&contest);
@@ -288,14 +288,12 @@ impl Manifests {
             if !mark.is_vote() && !at_its_rank() {
                 // An ambiguous mark is too faint to be a mark at all, so it is not a voided one.
                 marks.voided |= !ranked && !mark.is_ambiguous;
-                let choice = self.candidates.get(&mark.candidate_id).filter(|(of, _)| *of == contest);
                 let seen = mark.rank.zip(choice).filter(|_| ranked && !mark.is_ambiguous);
-                marks.passed_over.extend(seen.map(|(rank, (_, choice))| (rank, Some(*choice))));
+                marks.passed_over.extend(seen.map(|(rank, choice)| (rank, Some(choice))));
                 continue;
             }
-            let Some(&(_, choice)) = self.candidates.get(&mark.candidate_id).filter(|(of, _)| *of == contest) else {
-                let reason = Reason::new(Code::ChoiceUnknown);
-                let marks = Err(reason.text("choice", mark.candidate_id.to_string()));
+            let Some(choice) = choice else {
+                let marks = Err(Reason::new(Code::ChoiceUnknown).text("choice", mark.candidate_id.to_string()));
                 return Some(Answer { contest, marks });
             };
             marks.votes.push(Vote { choice, rank: mark.rank.filter(|_| ranked).unwrap_or(1), number: 1 });
@@ -314,9 +312,7 @@ fn read_manifest(parts: &mut Parts, manifest: &str, needed: bool) -> Result<Vec<
         before.is_some_and(|before| !before.ends_with(|c: char| c.is_alphabetic()))
     };
     let Some(part) = (0..parts.len()).find(|&part| named(parts.name(part))) else {
-        let first = parts.name(0).to_owned();
-        let message = msg!("cvr-manifest-missing", manifest);
-        let error = Error::new(ErrorKind::Missing, first, message);
+        let error = Error::new(ErrorKind::Missing, parts.name(0), msg!("cvr-manifest-missing", manifest));
         return if needed { Err(error.help(msg!("hint-whole-export"))) } else { Ok(Vec::new()) };
     };
     let mut entries = Vec::new();

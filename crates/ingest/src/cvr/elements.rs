@@ -3,20 +3,19 @@
 //! Parsing byte by byte from a reader is slow, while splitting needs only brackets and quotes. Syntax errors are only
 //! detected here; the `json` module diagnoses them.
 
-use std::io::BufRead;
+use std::io::{BufRead, Read};
 
 use saylau_i18n::message::msg;
 use serde::de::DeserializeOwned;
 
 use super::export::Failure;
 use super::json::failure;
-use super::position::{Position, PositionHandle};
+use super::position::{Position, TrackingReader};
 use saylau_sources::error::Error;
 
 /// Deserializes each element of the array under the top-level key `member`, and passes it to `take` with its position.
 pub(crate) fn for_each_element<T: DeserializeOwned>(
-    reader: &mut impl BufRead,
-    watch: &PositionHandle,
+    reader: &mut TrackingReader<impl Read>,
     member: &str,
     take: &mut dyn FnMut(T, Position) -> Result<(), Error>,
 ) -> Result<(), Failure> {
@@ -24,38 +23,26 @@ pub(crate) fn for_each_element<T: DeserializeOwned>(
     expect(reader, b'{')?;
     let mut next = next_byte(reader)?;
     while next != b'}' {
-        text.clear();
         read_value(reader, next, &mut text)?;
-        let is_it =
-            next == b'"' && text.strip_prefix(b"\"").and_then(|key| key.strip_suffix(b"\"")) == Some(member.as_bytes());
+        let is_member = text.strip_prefix(b"\"").and_then(|key| key.strip_suffix(b"\"")) == Some(member.as_bytes());
         expect(reader, b':')?;
         next = next_byte(reader)?;
-        if is_it && next == b'[' {
+        if is_member && next == b'[' {
             next = next_byte(reader)?;
             while next != b']' {
-                let at = watch.last();
-                text.clear();
+                let at = reader.last();
                 read_value(reader, next, &mut text)?;
                 take(serde_json::from_slice(&text).map_err(failure)?, at)?;
                 next = after_value(reader, b']')?;
             }
-        } else if is_it {
+        } else if is_member {
             return Err(syntax_error());
         } else {
-            text.clear();
             read_value(reader, next, &mut text)?;
         }
         next = after_value(reader, b'}')?;
     }
-    let behind = |byte: &u8| !byte.is_ascii_whitespace();
-    loop {
-        let bytes = reader.fill_buf().map_err(Failure::Unreadable)?;
-        match (bytes.len(), bytes.iter().any(behind)) {
-            (0, _) => return Ok(()),
-            (_, true) => return Err(syntax_error()),
-            (length, false) => reader.consume(length),
-        }
-    }
+    if reader.first_byte()?.is_some() { Err(syntax_error()) } else { Ok(()) }
 }
 
 fn syntax_error() -> Failure {
@@ -63,22 +50,18 @@ fn syntax_error() -> Failure {
 }
 
 /// Consumes and returns the next non-whitespace byte.
-fn next_byte(reader: &mut impl BufRead) -> Result<u8, Failure> {
-    loop {
-        let byte = *reader.fill_buf().map_err(Failure::Unreadable)?.first().ok_or_else(syntax_error)?;
-        reader.consume(1);
-        if !byte.is_ascii_whitespace() {
-            return Ok(byte);
-        }
-    }
+fn next_byte(reader: &mut TrackingReader<impl Read>) -> Result<u8, Failure> {
+    let byte = reader.first_byte()?.ok_or_else(syntax_error)?;
+    reader.consume(1);
+    Ok(byte)
 }
 
-fn expect(reader: &mut impl BufRead, wanted: u8) -> Result<(), Failure> {
+fn expect(reader: &mut TrackingReader<impl Read>, wanted: u8) -> Result<(), Failure> {
     if next_byte(reader)? == wanted { Ok(()) } else { Err(syntax_error()) }
 }
 
 /// Consumes the comma or closing bracket after a value. Returns the first byte of the next value, or `end`.
-fn after_value(reader: &mut impl BufRead, end: u8) -> Result<u8, Failure> {
+fn after_value(reader: &mut TrackingReader<impl Read>, end: u8) -> Result<u8, Failure> {
     match next_byte(reader)? {
         b',' => next_byte(reader).and_then(|next| if next == end { Err(syntax_error()) } else { Ok(next) }),
         byte if byte == end => Ok(end),
@@ -86,13 +69,14 @@ fn after_value(reader: &mut impl BufRead, end: u8) -> Result<u8, Failure> {
     }
 }
 
-/// Appends the raw bytes of one JSON value to `text`, given its already consumed `first` byte.
-fn read_value(reader: &mut impl BufRead, first: u8, text: &mut Vec<u8>) -> Result<(), Failure> {
+/// Replaces `text` with the raw bytes of one JSON value, given its already consumed `first` byte.
+fn read_value(reader: &mut TrackingReader<impl Read>, first: u8, text: &mut Vec<u8>) -> Result<(), Failure> {
+    text.clear();
     text.push(first);
     let (mut depth, mut quoted, mut escaped) = (usize::from(matches!(first, b'{' | b'[')), first == b'"', false);
     let is_word = depth == 0 && !quoted;
     loop {
-        let bytes = reader.fill_buf().map_err(Failure::Unreadable)?;
+        let bytes = reader.fill_buf()?;
         if bytes.is_empty() {
             return Err(syntax_error());
         }
@@ -125,17 +109,16 @@ fn read_value(reader: &mut impl BufRead, first: u8, text: &mut Vec<u8>) -> Resul
 mod tests {
     use serde_json::Value;
 
-    use super::super::position::TrackingReader;
     use super::*;
 
     fn elements(text: &str) -> Option<Vec<(Value, u64)>> {
-        let (mut reader, watch) = TrackingReader::new(text.as_bytes()).unwrap();
+        let mut reader = TrackingReader::new(text.as_bytes()).unwrap();
         let mut found = Vec::new();
         let mut take = |value: Value, at: Position| {
             found.push((value, at.offset));
             Ok(())
         };
-        let read = for_each_element(&mut reader, &watch, "CVR", &mut take);
+        let read = for_each_element(&mut reader, "CVR", &mut take);
         read.is_ok().then_some(found)
     }
 

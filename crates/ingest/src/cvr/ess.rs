@@ -9,6 +9,7 @@ use saylau_tally::sort::CompactSort;
 use std::collections::BTreeSet;
 
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote, folded};
+use super::lists::split_names;
 use super::ranks;
 use super::redaction::{RedactedBallots, RedactionRule};
 use super::rows::{AnswerCache, Rows};
@@ -61,7 +62,7 @@ pub(crate) fn is_ess_table(beginning: &[Vec<String>], rows: impl Fn() -> Vec<Vec
 fn contest_columns(header: &[String]) -> Vec<usize> {
     let origin = header.iter().rposition(|header| ORIGIN.iter().any(|word| equals_word(header, word)));
     let first = origin.map_or(0, |last| last + 1);
-    let is_other = |column: &usize| equals_word(&header[*column], COUNT) || is_ballot_metadata(&header[*column]);
+    let is_other = |column: &usize| is_count(&header[*column]) || is_ballot_metadata(&header[*column]);
     let columns = (first..header.len()).filter(|column| !is_other(column));
     columns.skip_while(|&column| is_unnamed(&header[column])).collect()
 }
@@ -163,7 +164,7 @@ enum CellMeaning {
 }
 
 /// The separators between candidates who share a rank in one cell. Only the first never occurs within a name.
-const TIE_SEPARATORS: [char; 6] = ['|', ';', '/', ',', '&', '+'];
+const TIE_SEPARATORS: [&str; 6] = ["|", ";", "/", ",", "&", "+"];
 
 /// How many rows are sampled to learn the names that appear alone in a cell.
 const SAMPLE_ROWS: usize = 1000;
@@ -219,7 +220,7 @@ pub(crate) fn read(header: &[Vec<String>], mut sheet: Sheet, rest: Rows, take: &
             }
         });
         let answers = times.map(|_| answers).ok_or_else(wrong);
-        take.ballot(&contests, &Ballot { file: 0, row, column: None, times: times.unwrap_or(0), answers })?;
+        take.ballot(&contests, &Ballot::in_table(row, times.unwrap_or(0), answers))?;
         Ok(!redacted.count(redaction, (row, times.unwrap_or(0)), &of_contests))
     })?;
     redacted.warn(take);
@@ -242,7 +243,7 @@ pub(crate) fn group_contests(header: &[String], columns: &[usize]) -> (Vec<Conte
         let title = deduplicated_title(header, position);
         let (name, rank) = split_rank(&title).map_or((title, None), |(name, rank)| (name, Some(rank)));
         at = contests.iter().position(|contest| contest.name == name).unwrap_or_else(|| {
-            contests.push(Contest { id: name.clone(), name, ..Contest::default() });
+            contests.push(Contest::named(&name));
             cells.push(NameColumns::default());
             contests.len() - 1
         });
@@ -271,13 +272,13 @@ impl NameColumns {
 
     /// Makes cells with the text `cell` count as undervotes.
     pub(crate) fn treat_as_blank(&mut self, cell: &str) {
-        self.known.insert(cell.as_bytes().to_vec(), CellMeaning::NoChoice(NoChoice::Undervote));
+        self.known.insert(cell.into(), CellMeaning::NoChoice(NoChoice::Undervote));
     }
 
     /// Sets the contest's `votes_each` from its title or column count, and `votes_found` from the longest name list.
     pub(crate) fn set_vote_limits(&self, contest: &mut Contest) {
         let columns = self.columns.iter().filter(|column| column.is_confirmed).count();
-        let columns = u64::try_from(columns).ok().filter(|columns| *columns > 1);
+        let columns = Some(columns as u64).filter(|columns| *columns > 1);
         contest.votes_each = votes_in(&contest.name).or(columns).filter(|_| !contest.ranked);
         contest.votes_found = Some(self.most).filter(|most| *most > 1 && !contest.ranked);
     }
@@ -288,9 +289,15 @@ impl NameColumns {
         // A cell with several names is longer than each of them.
         cells.compact_sort_by_key(String::len);
         for cell in cells {
-            let meaning = self.parse_cell(contest, &cell);
-            self.known.insert(cell.into_bytes(), meaning);
+            self.learn(contest, &cell);
         }
+    }
+
+    /// Parses a cell and caches its meaning.
+    fn learn(&mut self, contest: &mut Contest, cell: &str) -> CellMeaning {
+        let meaning = self.parse_cell(contest, cell);
+        self.known.insert(cell.into(), meaning);
+        meaning
     }
 
     /// Parses a cell that is not cached yet, adding any new names to the contest's choices.
@@ -326,13 +333,7 @@ impl NameColumns {
             let names = whole.into_iter().chain(parts.map(str::trim).filter(|name| !name.is_empty()));
             for (rank, name) in (of_column..).zip(names) {
                 let rank = if self.in_order { rank } else { of_column };
-                let meaning = if let Some(meaning) = self.known.get(name.as_bytes()) {
-                    *meaning
-                } else {
-                    let meaning = self.parse_cell(contest, name);
-                    self.known.insert(name.as_bytes().to_vec(), meaning);
-                    meaning
-                };
+                let meaning = self.known.get(name.as_bytes()).copied().unwrap_or_else(|| self.learn(contest, name));
                 is_on_ballot |= !matches!(meaning, CellMeaning::NoChoice(NoChoice::NotOnBallot));
                 if matches!(meaning, CellMeaning::NoChoice(NoChoice::Overvote)) {
                     marks.passed_over.push((rank, None));
@@ -352,7 +353,7 @@ impl NameColumns {
             }
         }
         if self.separator.is_some() {
-            self.most = self.most.max(u64::try_from(marks.votes.len()).unwrap_or(u64::MAX));
+            self.most = self.most.max(marks.votes.len() as u64);
         }
         is_on_ballot.then_some(marks)
     }
@@ -362,7 +363,7 @@ impl NameColumns {
 /// every part as a known name, or at least one part if the separator is `|`.
 pub(crate) fn split_tie(cell: &str, is_one: impl Fn(&str) -> bool) -> Option<Vec<&str>> {
     TIE_SEPARATORS.into_iter().filter(|between| cell.contains(*between)).find_map(|between| {
-        let parts: Vec<&str> = cell.split(between).map(str::trim).filter(|part| !part.is_empty()).collect();
+        let parts = split_names(cell, between);
         let known = parts.iter().filter(|part| is_one(part)).count();
         let all = if between == TIE_SEPARATORS[0] { 1 } else { parts.len() };
         (parts.len() > 1 && known >= all).then_some(parts)
@@ -383,12 +384,9 @@ fn parse_name(contest: &mut Contest, cell: &str) -> CellMeaning {
         None => Choice::named(&name),
     };
     let lower = choice.name.to_lowercase();
-    let is_known = |other: &Choice| other.write_in == choice.write_in && other.name.to_lowercase() == lower;
-    let known = contest.choices.iter().position(is_known);
-    CellMeaning::Choice(known.unwrap_or_else(|| {
-        contest.choices.push(choice);
-        contest.choices.len() - 1
-    }))
+    CellMeaning::Choice(
+        contest.find_or_add(choice, |known, new| known.write_in == new.write_in && known.name.to_lowercase() == lower),
+    )
 }
 
 #[cfg(test)]

@@ -7,11 +7,14 @@ use std::path::Path;
 use saylau_i18n::message::{Message, msg};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::input::InputPath;
-use saylau_sources::opening::{self, Members, OpenSettings, Opened};
+use saylau_sources::opening::{self, Members, OpenSettings, Opened, Stamp};
+use saylau_tally::finding::ReadAs;
 use saylau_tally::sort::CompactSort;
 
-use super::position::{PositionHandle, TrackingReader};
+use super::ballot::Take;
+use super::position::TrackingReader;
 use super::{System, clear_ballot};
+use crate::readers::unpacked::read_file;
 use saylau_sources::folder::ReadFile;
 
 /// How many bytes at the start of a file are sampled to detect its format.
@@ -24,6 +27,22 @@ pub(crate) struct ExportInput {
     pub path: InputPath,
     /// The file's stream, positioned at the start, if it is already open.
     pub opened: Option<Opened>,
+}
+
+impl ExportInput {
+    /// Opens the file as text, to be hashed only if `take` needs its digest.
+    pub(crate) fn open(&mut self, wanted: &OpenSettings, take: &dyn Take) -> Result<Opened, Error> {
+        let opened = self.opened.take().map_or_else(|| self.path.stream_to_count(&self.name, wanted), Ok)?;
+        if !take.needs_digest() {
+            opened.stamp.skip_digest();
+        }
+        Ok(opened)
+    }
+}
+
+/// Returns the digest, length and encoding of a file that has been read to its end.
+pub(crate) fn finish_file(stamp: &Stamp, read_as: Option<ReadAs>) -> Result<ReadFile, Error> {
+    Ok(read_file(stamp.take().ok_or_else(|| Error::internal("a file was read without its digest"))?, read_as))
 }
 
 /// Groups `paths` into exports, as lists of indices ordered by their first file.
@@ -68,11 +87,13 @@ pub(crate) fn is_lookup_table(file: &ExportInput) -> bool {
 }
 
 fn read_head(path: &InputPath) -> io::Result<String> {
-    let mut head = Vec::new();
     // Do not sample pipes and other special files, which can be read only once.
-    if path.is_file() {
-        path.open()?.take(SAMPLE_BYTES).read_to_end(&mut head)?;
-    }
+    if path.is_file() { sample(&mut path.open()?) } else { Ok(String::new()) }
+}
+
+fn sample(reader: &mut dyn Read) -> io::Result<String> {
+    let mut head = Vec::new();
+    reader.take(SAMPLE_BYTES).read_to_end(&mut head)?;
     Ok(String::from_utf8_lossy(&head).into_owned())
 }
 
@@ -98,6 +119,12 @@ pub(crate) enum Failure {
     Malformed(Message),
     /// The ballot consumer returned an error.
     Stopped(Error),
+}
+
+impl From<io::Error> for Failure {
+    fn from(error: io::Error) -> Self {
+        Self::Unreadable(error)
+    }
 }
 
 impl From<Error> for Failure {
@@ -142,11 +169,6 @@ impl<'a> Parts<'a> {
         self.members.as_ref().map_or_else(|| self.files[part].name.as_str(), |members| members.name(part))
     }
 
-    /// The name of the first file.
-    pub(crate) fn file_name(&self) -> &str {
-        self.files.first().map_or("", |file| file.name.as_str())
-    }
-
     /// The index of the input file that contains `part`; always 0 for an archive.
     pub(crate) fn file(&self, part: usize) -> usize {
         if self.members.is_some() { 0 } else { part }
@@ -156,13 +178,7 @@ impl<'a> Parts<'a> {
     /// may also hold images.
     pub(crate) fn system(&mut self) -> Result<Option<System>, Error> {
         for part in 0..self.len() {
-            let mut head = String::new();
-            self.parse(part, |reader, _| {
-                let mut bytes = Vec::new();
-                reader.take(SAMPLE_BYTES).read_to_end(&mut bytes).map_err(Failure::Unreadable)?;
-                head = String::from_utf8_lossy(&bytes).into_owned();
-                Ok(())
-            })?;
+            let head = self.parse(part, |reader| Ok(sample(reader)?))?;
             let found = detect_system(self.name(part), &head);
             if found.is_some() || self.members.is_none() {
                 return Ok(found);
@@ -175,7 +191,7 @@ impl<'a> Parts<'a> {
     pub(crate) fn parse<T>(
         &mut self,
         part: usize,
-        parse: impl FnOnce(&mut Source, &PositionHandle) -> Result<T, Failure>,
+        parse: impl FnOnce(&mut Source) -> Result<T, Failure>,
     ) -> Result<T, Error> {
         if let Some(members) = &mut self.members {
             let name = format!("{}/{}", self.files[0].name, members.name(part));
@@ -184,8 +200,7 @@ impl<'a> Parts<'a> {
         let file = &self.files[part];
         let mut opened = file.path.stream(&file.name, self.wanted)?;
         let value = parse_to_end(&file.name, &mut opened.text, parse)?;
-        let digest = opened.stamp.take().ok_or_else(|| Error::internal("a file was read without its digest"))?;
-        let read = ReadFile { sha256: digest.sha256, length: digest.length, read_as: opened.read_as, bytes: None };
+        let read = finish_file(&opened.stamp, opened.read_as)?;
         if self.read[part].as_ref().is_some_and(|before| before.sha256 != read.sha256) {
             return Err(Error::new(ErrorKind::Unreadable, file.name.as_str(), msg!("file-changed-during-read"))
                 .help(msg!("hint-read-again")));
@@ -197,15 +212,13 @@ impl<'a> Parts<'a> {
     /// Returns the digest and length of every input file, reading those that have not been read yet.
     pub(crate) fn finish(mut self) -> Result<Vec<ReadFile>, Error> {
         if let Some(members) = &self.members {
-            let digest = members.digest().clone();
-            let read_as =
-                Some(saylau_tally::finding::ReadAs { container: Some("zip".to_owned()), ..Default::default() });
-            return Ok(vec![ReadFile { sha256: digest.sha256, length: digest.length, read_as, bytes: None }]);
+            let read_as = ReadAs { container: Some("zip".to_owned()), ..ReadAs::default() };
+            return Ok(vec![read_file(members.digest().clone(), Some(read_as))]);
         }
         for part in 0..self.files.len() {
             // The result lists every input file, even one that no reader needed.
             if self.read[part].is_none() {
-                self.parse(part, |_, _| Ok(()))?;
+                self.parse(part, |_| Ok(()))?;
             }
         }
         Ok(self.read.into_iter().flatten().collect())
@@ -221,14 +234,14 @@ pub(crate) fn is_archive(file: &ExportInput, wanted: &OpenSettings) -> Result<bo
 fn parse_to_end<T>(
     name: &str,
     text: &mut dyn Read,
-    parse: impl FnOnce(&mut Source, &PositionHandle) -> Result<T, Failure>,
+    parse: impl FnOnce(&mut Source) -> Result<T, Failure>,
 ) -> Result<T, Error> {
     let unreadable = |error| opening::explain(name, error);
-    let (mut reader, watch) = TrackingReader::new(text).map_err(unreadable)?;
-    let value = parse(&mut reader, &watch).map_err(|failure| match failure {
+    let mut reader = TrackingReader::new(text).map_err(unreadable)?;
+    let value = parse(&mut reader).map_err(|failure| match failure {
         Failure::Unreadable(error) => unreadable(error),
         Failure::Malformed(message) => {
-            Error::new(ErrorKind::Syntax, name, message).spot(watch.spot()).help(msg!("cvr-expected"))
+            Error::new(ErrorKind::Syntax, name, message).spot(reader.spot()).help(msg!("cvr-expected"))
         }
         Failure::Stopped(error) => error,
     })?;

@@ -11,8 +11,9 @@ use saylau_sources::reason::Reason;
 use saylau_sources::sheet::{Row, Sheet, text};
 use saylau_tally::finding::Code;
 
-use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote, folded};
+use super::ballot::{Answer, Ballot, Choice, Contest, ContestRegistry, Marks, Take, Verdict, Vote, folded};
 use super::describe::WRITE_IN;
+use super::export::finish_file;
 use super::lists::is_ballot_row;
 use super::own_cells::OwnCells;
 use super::rows::{AnswerCache, Rows};
@@ -24,15 +25,12 @@ const MAX_SCORE_OR_RANK: u64 = 1000;
 
 /// Streams the responses in `file` to `take` as ballots, and returns the file's digest.
 pub(crate) fn read(
-    file: &ExportInput,
+    file: &mut ExportInput,
     wanted: &OpenSettings,
     form: &Form,
     take: &mut dyn Take,
 ) -> Result<ReadFile, Error> {
-    let Opened { text, read_as, stamp } = file.path.stream_to_count(&file.name, wanted)?;
-    if !take.needs_digest() {
-        stamp.skip_digest();
-    }
+    let Opened { text, read_as, stamp } = file.open(wanted, take)?;
     let (first, rest) = Rows::open(&file.name, text, form.delimiter, read_as.clone())?;
     if form.keep == Some(Keep::Together) {
         let whole = rest.read_all(&first, wanted)?;
@@ -64,8 +62,7 @@ pub(crate) fn read(
         })?;
         take.end(&sheet, &reader.registry.contests)?;
     }
-    let digest = stamp.take().ok_or_else(|| Error::internal("a file was read without its digest"))?;
-    Ok(ReadFile { sha256: digest.sha256, length: digest.length, read_as, bytes: None })
+    finish_file(&stamp, read_as)
 }
 
 /// Passes the ballots of `groups` to `take`. `table` has the header of the form, and a row for each group. Returns
@@ -123,10 +120,7 @@ fn emit_ballot(
     });
     // An absent voter may have no weight.
     let answers = if answers.is_empty() { Ok(answers) } else { times.clone().map(|_| answers) };
-    take.ballot(
-        contests,
-        &Ballot { file: 0, row, column: None, times: times.unwrap_or(0).saturating_mul(copies), answers },
-    )
+    take.ballot(contests, &Ballot::in_table(row, times.unwrap_or(0).saturating_mul(copies), answers))
 }
 
 /// Whether `row` has a whole number in every column of a question that expects names, as a hand-made total does.
@@ -153,14 +147,6 @@ struct FormReader<'f> {
     header: Vec<Vec<String>>,
     registry: ContestRegistry,
     has_all_contests: bool,
-}
-
-/// The contests and choices discovered so far, indexed by normalised name.
-#[derive(Default)]
-struct ContestRegistry {
-    contests: Vec<Contest>,
-    by_name: FxHashMap<String, usize>,
-    choices: FxHashMap<(usize, String), usize>,
 }
 
 /// Normalises a cell for lookup: whitespace collapsed, lower case.
@@ -203,7 +189,7 @@ impl<'f> FormReader<'f> {
         };
         let mut registry = ContestRegistry::default();
         for question in form.questions.iter().filter(|question| question.contest.is_none()) {
-            registry.contest_index(question, &question.title);
+            registry.question_contest(question, &question.title);
         }
         let meanings = form.questions.iter().map(meanings).collect();
         Ok((sheet, Self { form, meanings, header: header.to_vec(), registry, has_all_contests }))
@@ -245,17 +231,16 @@ impl<'f> FormReader<'f> {
             if row.malformed.is_some() || (is_empty(question) && !is_blank) {
                 continue;
             }
-            let named = question.contest.map(|column| folded(text(row.cell(column.0))));
-            let contest = match (named, question.contest) {
-                (Some(name), Some(column)) if name.is_empty() => {
-                    let contest = self.registry.contest_index(question, "?");
-                    answers.push(Answer { contest, marks: Err(Reason::at(Code::CellEmpty, column.0)) });
+            let contest = match question.contest.map(|column| (column.0, folded(text(row.cell(column.0))))) {
+                Some((column, name)) if name.is_empty() => {
+                    let contest = self.registry.question_contest(question, "?");
+                    answers.push(Answer { contest, marks: Err(Reason::at(Code::CellEmpty, column)) });
                     continue;
                 }
-                (Some(name), _) => {
-                    self.registry.contest_index(question, format!("{name} {}", question.title).trim_end())
+                Some((_, name)) => {
+                    self.registry.question_contest(question, format!("{name} {}", question.title).trim_end())
                 }
-                (None, _) => self.registry.contest_index(question, &question.title),
+                None => self.registry.question_contest(question, &question.title),
             };
             let marks = self.registry.marks(contest, question, meanings, row);
             answers.extend(marks.transpose().map(|marks| Answer { contest, marks }));
@@ -278,7 +263,7 @@ impl<'f> FormReader<'f> {
             for answer in answers.drain(..) {
                 match (ballot.iter_mut().find(|known| known.contest == answer.contest), answer.marks) {
                     (Some(Answer { marks: Ok(known), .. }), Ok(marks)) => {
-                        marks.votes.into_iter().for_each(|vote| add_vote(known, vote));
+                        marks.votes.into_iter().for_each(|vote| known.add_vote(vote));
                         known.passed_over.extend(marks.passed_over);
                         known.verdict = known.verdict.or(marks.verdict);
                         clear_if_invalid(known);
@@ -295,11 +280,6 @@ impl<'f> FormReader<'f> {
     }
 }
 
-/// Adds `vote` unless `marks` already has it: a name repeated at one rank is one vote.
-fn add_vote(marks: &mut Marks, vote: Vote) {
-    marks.votes.extend(Some(vote).filter(|vote| !marks.votes.contains(vote)));
-}
-
 /// Clears the votes of a ballot that is declared invalid, whatever else is marked on it.
 fn clear_if_invalid(marks: &mut Marks) {
     if marks.verdict == Some(Verdict::Invalid) {
@@ -309,21 +289,11 @@ fn clear_if_invalid(marks: &mut Marks) {
 
 impl ContestRegistry {
     /// The index of the contest called `name`, which is created from `question` if it is new.
-    fn contest_index(&mut self, question: &Question, name: &str) -> usize {
-        *self.by_name.entry(lookup_key(name)).or_insert_with(|| {
-            let choices = question.candidates.iter().map(|name| Choice::named(name)).collect();
-            let (id, ranked) = (folded(name), question.is_ranked());
-            self.contests.push(Contest { name: id.clone(), id, ranked, choices, ..Contest::default() });
-            self.contests.len() - 1
-        })
-    }
-
-    /// The index of the choice called `name` in `contest`, which is added if it is new.
-    fn choice_index(&mut self, contest: usize, name: &str) -> usize {
-        let choices = &mut self.contests[contest].choices;
-        *self.choices.entry((contest, lookup_key(name))).or_insert_with(|| {
-            choices.push(Choice::named(&folded(name)));
-            choices.len() - 1
+    fn question_contest(&mut self, question: &Question, name: &str) -> usize {
+        self.contest_index(lookup_key(name), || Contest {
+            ranked: question.is_ranked(),
+            choices: question.candidates.iter().map(|name| Choice::named(name)).collect(),
+            ..Contest::named(&folded(name))
         })
     }
 
@@ -376,12 +346,10 @@ impl ContestRegistry {
                     }
                     (CellMeaning::Text(cell), ValueKind::Scores) => (at, 1, number(cell, column, MAX_SCORE_OR_RANK)?),
                     (CellMeaning::Text(name), _) => {
-                        let written = written.filter(|(other, _)| *other == name);
-                        (
-                            self.choice_index(contest, written.map_or(name, |(_, name)| name.unwrap_or(WRITE_IN))),
-                            rank,
-                            1,
-                        )
+                        let name = written
+                            .filter(|(other, _)| *other == name)
+                            .map_or(name, |(_, name)| name.unwrap_or(WRITE_IN));
+                        (self.choice_index(contest, lookup_key(name), || Choice::named(&folded(name))), rank, 1)
                     }
                     // If the first rank is skipped, the second rank decides the verdict.
                     (CellMeaning::Void(verdict), _) if rank == 1 || (rank == 2 && marks.votes.is_empty()) => {
@@ -394,7 +362,7 @@ impl ContestRegistry {
                     }
                 };
                 if rank > 0 && number > 0 {
-                    add_vote(&mut marks, Vote { choice, rank, number });
+                    marks.add_vote(Vote { choice, rank, number });
                 }
             }
         }
@@ -404,9 +372,9 @@ impl ContestRegistry {
 
     /// Raises each unranked contest's `votes_found` to this ballot's number of votes, if that is more than one.
     fn update_votes_found(&mut self, answers: &[Answer]) {
-        for Answer { contest, marks } in answers {
-            let contest = &mut self.contests[*contest];
-            let votes: u64 = marks.iter().flat_map(|marks| &marks.votes).map(|vote| vote.number).sum();
+        for answer in answers {
+            let contest = &mut self.contests[answer.contest];
+            let votes: u64 = answer.votes().iter().map(|vote| vote.number).sum();
             contest.votes_found = contest.votes_found.max(Some(votes).filter(|votes| *votes > 1 && !contest.ranked));
         }
     }

@@ -5,26 +5,23 @@
 //! `0100` is second.
 
 use saylau_tally::finding::Code;
-use std::collections::HashMap;
 
 use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::{Map, Value};
 
-use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote, folded};
+use super::ballot::{Answer, Ballot, Choice, Contest, ContestRegistry, Marks, Take, Verdict, Vote, folded};
 use super::export::Parts;
 use super::position::Position;
-use super::{header_only_file, row_place, xml};
+use super::{begin_records, header_only_file, row_place, xml};
 use saylau_sources::error::Error;
 use saylau_sources::reason::Reason;
-use saylau_sources::sheet::{Shape, Sheet};
 
 /// The names under which a ballot's origin fields are exposed as columns.
 const MEMBERS: [&str; 6] = ["CvrGuid", "PrecinctSplit", "BatchNumber", "BatchSequence", "SheetNumber", "Party"];
 
-#[derive(Deserialize)]
+#[derive(Default, Deserialize)]
 #[serde(rename_all = "PascalCase", default)]
-#[derive(Default)]
 struct Cvr {
     contests: Contests,
     #[serde(rename = "CvrGuid")]
@@ -97,8 +94,7 @@ struct WriteIn {
 /// Streams the ballots of a Hart Verity export to `take`.
 pub(crate) fn read(parts: &mut Parts, take: &mut dyn Take) -> Result<(), Error> {
     let header = header_only_file(parts.name(0), &MEMBERS);
-    let sheet = Sheet::open(&header, Shape { delimiter: b',', header_rows: 1 })?;
-    take.begin(&sheet, &(0..MEMBERS.len()).collect::<Vec<_>>())?;
+    let sheet = begin_records(&header, take)?;
     let mut registry = ContestRegistry::default();
     for part in 0..parts.len() {
         // Skip the write-in images and signature files stored next to the ballots.
@@ -106,16 +102,16 @@ pub(crate) fn read(parts: &mut Parts, take: &mut dyn Take) -> Result<(), Error> 
         if name.strip_suffix(".xml").is_none_or(|name| name.strip_suffix(".sig").is_some()) {
             continue;
         }
-        let cvr: Cvr = parts.parse(part, |reader, watch| {
+        let cvr: Cvr = parts.parse(part, |reader| {
             let mut members = Map::new();
-            xml::for_each_child(reader, watch, "Cvr", |_| true, &mut |name, value, _| {
+            xml::for_each_child(reader, "Cvr", |_| true, &mut |name, value, _| {
                 members.insert(name.to_owned(), value);
                 Ok(())
             })?;
             xml::deserialize(Value::Object(members))
         })?;
         let eligible = cvr.contests.contest.iter().filter(|contest| contest.no_vote.is_none());
-        let answers: Vec<Answer> = eligible.map(|contest| registry.answer(contest)).collect();
+        let answers: Vec<Answer> = eligible.map(|contest| answer(&mut registry, contest)).collect();
         let Cvr { guid, precinct_split, batch_number, batch_sequence, sheet_number, party, .. } = &cvr;
         let members = [guid, &precinct_split.name, batch_number, batch_sequence, sheet_number, &party.name];
         let cells = members.iter().collect();
@@ -129,66 +125,49 @@ pub(crate) fn read(parts: &mut Parts, take: &mut dyn Take) -> Result<(), Error> 
     take.end(&sheet, &registry.contests)
 }
 
-/// The contests and choices discovered so far, indexed by id or name.
-#[derive(Default)]
-struct ContestRegistry {
-    contests: Vec<Contest>,
-    contest_indices: HashMap<String, usize>,
-    choices: HashMap<(usize, String), usize>,
+/// Converts a ballot's marks in one contest, registering the contest and its choices if they are new.
+fn answer(registry: &mut ContestRegistry, marked: &MarkedContest) -> Answer {
+    let id = if marked.id.is_empty() { &marked.name } else { &marked.id };
+    let contest = registry.contest_index(id.clone(), || Contest { name: folded(&marked.name), ..Contest::named(id) });
+    let mut marks = Marks::default();
+    for option in &marked.options.option {
+        let rejected = |data: &WriteIn| data.write_in_data_status == "Rejected";
+        if marked.is_void() || option.write_in_data.as_ref().is_some_and(rejected) {
+            marks.voided = true;
+            continue;
+        }
+        let choice = choice_index(registry, contest, option);
+        let ranks = (1..).zip(option.value.bytes()).filter(|(_, mark)| *mark == b'1');
+        marks.votes.extend(ranks.map(|(rank, _)| Vote { choice, rank, number: 1 }));
+        registry.contests[contest].ranked |= option.value.len() > 1;
+    }
+    let contest_seen = &mut registry.contests[contest];
+    // In a ranked contest any rank may be overvoted, and the marks themselves show which.
+    marks.verdict = if marked.overvoted.is_some() && !contest_seen.ranked {
+        Some(Verdict::Overvoted)
+    } else {
+        marked.is_void().then_some(Verdict::Invalid)
+    };
+    if contest_seen.ranked {
+        contest_seen.votes_each = None;
+    } else if marks.verdict.is_none() {
+        let left = marked.undervotes.as_ref().and_then(|left| left.parse::<u64>().ok()).unwrap_or(0);
+        contest_seen.votes_each =
+            contest_seen.votes_each.max(Some(left.saturating_add(marks.votes.len() as u64).max(1)));
+    }
+    Answer { contest, marks: Ok(marks) }
 }
 
-impl ContestRegistry {
-    /// Converts a ballot's marks in one contest, registering the contest and its choices if they are new.
-    fn answer(&mut self, marked: &MarkedContest) -> Answer {
-        let id = if marked.id.is_empty() { &marked.name } else { &marked.id };
-        let contest = *self.contest_indices.entry(id.clone()).or_insert_with(|| {
-            self.contests.push(Contest { name: folded(&marked.name), id: id.clone(), ..Contest::default() });
-            self.contests.len() - 1
-        });
-        let mut marks = Marks::default();
-        for option in &marked.options.option {
-            let rejected = |data: &WriteIn| data.write_in_data_status == "Rejected";
-            if marked.is_void() || option.write_in_data.as_ref().is_some_and(rejected) {
-                marks.voided = true;
-                continue;
-            }
-            let choice = self.choice_index(contest, option);
-            let ranks = (1..).zip(option.value.bytes()).filter(|(_, mark)| *mark == b'1');
-            marks.votes.extend(ranks.map(|(rank, _)| Vote { choice, rank, number: 1 }));
-            self.contests[contest].ranked |= option.value.len() > 1;
-        }
-        let contest_seen = &mut self.contests[contest];
-        // In a ranked contest any rank may be overvoted, and the marks themselves show which.
-        marks.verdict = match (marked.overvoted.is_some() && !contest_seen.ranked, marked.is_void()) {
-            (true, _) => Some(Verdict::Overvoted),
-            (false, true) => Some(Verdict::Invalid),
-            (false, false) => None,
-        };
-        if contest_seen.ranked {
-            contest_seen.votes_each = None;
-        } else if marks.verdict.is_none() {
-            let left = marked.undervotes.as_ref().and_then(|left| left.parse::<u64>().ok()).unwrap_or(0);
-            let marked = u64::try_from(marks.votes.len()).unwrap_or(u64::MAX);
-            contest_seen.votes_each = contest_seen.votes_each.max(Some(left.saturating_add(marked).max(1)));
-        }
-        Answer { contest, marks: Ok(marks) }
-    }
-
-    /// The index of the marked choice in `contest`, which is added if it is new.
-    fn choice_index(&mut self, contest: usize, option: &MarkedOption) -> usize {
-        let write_in = option.write_in_data.as_ref();
-        let name = match write_in {
-            Some(data) if option.name.is_empty() && data.text.trim().is_empty() => "Write-in".to_owned(),
-            Some(data) if option.name.is_empty() => folded(&data.text),
-            _ => folded(&option.name),
-        };
-        // A write-in's id identifies the line on the ballot, not the person, so write-ins are keyed by name.
-        let id = if write_in.is_some() { String::new() } else { option.id.clone() };
-        let key = if id.is_empty() { name.clone() } else { id.clone() };
-        *self.choices.entry((contest, key)).or_insert_with(|| {
-            let choices = &mut self.contests[contest].choices;
-            choices.push(Choice { name, id, write_in: write_in.is_some() });
-            choices.len() - 1
-        })
-    }
+/// The index of the marked choice in `contest`, which is added if it is new.
+fn choice_index(registry: &mut ContestRegistry, contest: usize, option: &MarkedOption) -> usize {
+    let write_in = option.write_in_data.as_ref();
+    let name = match write_in {
+        Some(data) if option.name.is_empty() && data.text.trim().is_empty() => "Write-in".to_owned(),
+        Some(data) if option.name.is_empty() => folded(&data.text),
+        _ => folded(&option.name),
+    };
+    // A write-in's id identifies the line on the ballot, not the person, so write-ins are keyed by name.
+    let id = if write_in.is_some() { String::new() } else { option.id.clone() };
+    let key = if id.is_empty() { name.clone() } else { id.clone() };
+    registry.choice_index(contest, key, || Choice { name, id, write_in: write_in.is_some() })
 }

@@ -3,9 +3,10 @@
 use std::fmt;
 use std::io::Read;
 use std::marker::PhantomData;
+use std::ops::Deref;
 
 use saylau_i18n::message::Message;
-use serde::de::{DeserializeOwned, DeserializeSeed, IgnoredAny, MapAccess, SeqAccess, Visitor};
+use serde::de::{self, DeserializeOwned, DeserializeSeed, IgnoredAny, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 
 use super::elements;
@@ -21,15 +22,15 @@ pub(crate) fn for_each_element<T: DeserializeOwned>(
     member: &'static str,
     take: &mut dyn FnMut(T, Position) -> Result<(), Error>,
 ) -> Result<(), Error> {
-    let mut wrong = false;
-    let read = parts.parse(part, |reader, watch| {
-        let read = elements::for_each_element(reader, watch, member, take);
-        wrong = matches!(read, Err(Failure::Malformed(_)));
+    let mut is_malformed = false;
+    let read = parts.parse(part, |reader| {
+        let read = elements::for_each_element(reader, member, take);
+        is_malformed = matches!(read, Err(Failure::Malformed(_)));
         read
     });
-    if wrong {
+    if is_malformed {
         // The byte-by-byte parser is slow, but reports exactly what is wrong and where.
-        parts.parse(part, |reader, _| find_error::<T>(reader, member))?;
+        parts.parse(part, |reader| find_error::<T>(reader, member))?;
     }
     read
 }
@@ -52,8 +53,16 @@ pub(crate) fn failure(error: serde_json::Error) -> Failure {
 }
 
 /// A JSON string, number or boolean, kept as text because exporters disagree on which fields are numbers.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(PartialEq)]
 pub(crate) struct Scalar(pub String);
+
+impl Deref for Scalar {
+    type Target = str;
+
+    fn deref(&self) -> &str {
+        &self.0
+    }
+}
 
 impl<'de> Deserialize<'de> for Scalar {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
@@ -65,23 +74,23 @@ impl<'de> Deserialize<'de> for Scalar {
                 f.write_str("a text or a number")
             }
 
-            fn visit_bool<E: serde::de::Error>(self, is: bool) -> Result<Scalar, E> {
+            fn visit_bool<E: de::Error>(self, is: bool) -> Result<Scalar, E> {
                 Ok(Scalar(is.to_string()))
             }
 
-            fn visit_str<E: serde::de::Error>(self, text: &str) -> Result<Scalar, E> {
+            fn visit_str<E: de::Error>(self, text: &str) -> Result<Scalar, E> {
                 Ok(Scalar(text.trim().to_owned()))
             }
 
-            fn visit_u64<E: serde::de::Error>(self, number: u64) -> Result<Scalar, E> {
+            fn visit_u64<E: de::Error>(self, number: u64) -> Result<Scalar, E> {
                 Ok(Scalar(number.to_string()))
             }
 
-            fn visit_i64<E: serde::de::Error>(self, number: i64) -> Result<Scalar, E> {
+            fn visit_i64<E: de::Error>(self, number: i64) -> Result<Scalar, E> {
                 Ok(Scalar(number.to_string()))
             }
 
-            fn visit_f64<E: serde::de::Error>(self, number: f64) -> Result<Scalar, E> {
+            fn visit_f64<E: de::Error>(self, number: f64) -> Result<Scalar, E> {
                 Ok(Scalar(number.to_string()))
             }
         }

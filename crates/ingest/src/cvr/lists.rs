@@ -51,8 +51,6 @@ pub(crate) const DEFAULT_CONTEST: &str = "contest";
 
 /// The detected layout of a generic ballot list.
 pub(crate) struct ListLayout {
-    /// The number of rows before the first ballot.
-    pub header_rows: usize,
     /// The column headers.
     pub names: Vec<String>,
     /// The contests with one mark column per candidate.
@@ -62,7 +60,7 @@ pub(crate) struct ListLayout {
     /// The contests whose cells hold names or answers, each with the reader for its columns.
     answers: Vec<(Contest, NameColumns)>,
     /// The title and header rows, kept to recognise their repetition in concatenated files.
-    above: Vec<Vec<String>>,
+    pub above: Vec<Vec<String>>,
 }
 
 /// The header and first ballot rows of a list, from which its layout is inferred.
@@ -104,12 +102,11 @@ pub(crate) fn detect_layout(rows: &[Vec<String>]) -> Option<ListLayout> {
         .filter(|row| is_ballot(row.iter().map(String::as_str)) && !above.contains(row))
         .map(Vec::as_slice);
     let sample = Sample { header, candidates: (more > 0).then(|| below[0].as_slice()), ballots: ballots.collect() };
-    let header_rows = above.len();
     let (columns, answers) = sample.detect_contests()?;
     let in_words = |column: &usize| sample.cells(*column).any(|cell| is_answer(cell) || is_marked(cell).is_none());
     let checkbox_contests = (0..header.len()).filter(in_words).filter_map(|column| sample.candidate(column));
     let checkbox_contests = checkbox_contests.map(|(contest, _)| folded(contest)).collect();
-    Some(ListLayout { header_rows, names: header.clone(), columns, checkbox_contests, answers, above: above.to_vec() })
+    Some(ListLayout { names: header.clone(), columns, checkbox_contests, answers, above: above.to_vec() })
 }
 
 /// Whether `cells` form a ballot, rather than an empty row or a totals row such as `Total ballots,7`.
@@ -142,7 +139,7 @@ fn is_text(cell: &str) -> bool {
     cell.chars().filter(|letter| letter.is_alphabetic()).count() > digits && !cell.contains('@')
 }
 
-fn is_number(cell: &str) -> bool {
+pub(crate) fn is_number(cell: &str) -> bool {
     !cell.is_empty() && cell.bytes().all(|byte| byte.is_ascii_digit())
 }
 
@@ -227,14 +224,14 @@ impl<'r> Sample<'r> {
     /// Whether there is evidence that the rows are ballots: a voter or ballot number column, a question as a header, or
     /// yes/no answers. `free` indexes the non-metadata columns, `named` the name columns.
     fn are_ballots(&self, free: &[usize], named: &[usize]) -> bool {
-        let any = |fits: &dyn Fn(&str) -> bool| self.header.iter().any(|name| fits(name));
+        let any = |fits: fn(&str) -> bool| self.header.iter().any(|name| fits(name));
         let is_figure = |cell: &str| is_number(cell) && !matches!(cell, "0" | "1");
         let counts = |column: &usize| self.cells(*column).all(is_number) && self.cells(*column).any(is_figure);
         let figures: Vec<usize> = free.iter().copied().filter(counts).collect();
         if !figures.is_empty() {
             // Numbers suggest results, unless a form asked for them. Results are submitted by form too, so the numeric
             // columns must be few and not headed as votes.
-            return any(&is_form_header)
+            return any(is_form_header)
                 && figures.len() <= named.len()
                 && !figures.iter().any(|&column| mentions_votes(&self.header[column]));
         }
@@ -249,8 +246,8 @@ impl<'r> Sample<'r> {
             is_in_word_list(name, "station") || (is_choice_header(name) && !named.contains(&column))
         };
         let answered = || named.iter().any(|&column| self.cells(column).all(is_answer));
-        any(&is_voter_header)
-            || any(&|name| is_in_word_list(name, "ballot"))
+        any(is_voter_header)
+            || any(|name| is_in_word_list(name, "ballot"))
             || named.iter().any(|&column| self.header[column].ends_with('?'))
             || alone
             || named.iter().any(|&column| is_choice_header(&self.header[column]) && self.separator(column) == Some(";"))
@@ -302,15 +299,14 @@ impl<'r> Sample<'r> {
 
     /// Whether `column` mostly holds a few repeating texts, as candidate names and answers do but voters' names do not.
     fn has_repeating_texts(&self, column: usize) -> bool {
-        let cells: Vec<&str> = self.cells(column).collect();
-        let texts: BTreeSet<String> =
-            cells.iter().filter(|cell| is_text(cell)).map(|cell| cell.to_lowercase()).collect();
-        let written = cells.iter().filter(|cell| is_text(cell)).count();
+        let cells = || self.cells(column).filter(|cell| is_text(cell));
+        let texts: BTreeSet<String> = cells().map(str::to_lowercase).collect();
+        let written = cells().count();
         // A local contest may be on too few ballots to repeat, but a CVR number shows that these are ballots.
         let of_system = || self.header.iter().any(|name| is_in_word_list(name, "cvr"));
         let few =
             if written < SMALL_SAMPLE { texts.len() < written } else { texts.len() * MIN_MEAN_REPEATS <= written };
-        written * 2 > cells.len()
+        written * 2 > self.cells(column).count()
             && (few || self.separator(column).is_some() || (written * 2 <= self.ballots.len() && of_system()))
     }
 
@@ -353,7 +349,8 @@ impl<'r> Sample<'r> {
     fn learn_choices(&self, contest: &mut Contest, cells: &mut NameColumns) {
         let separator = cells.positions().find_map(|column| self.separator(column));
         cells.separator = separator;
-        cells.in_order = separator.is_some() && cells.positions().all(|column| self.is_ranking(column, separator));
+        cells.in_order =
+            separator.is_some_and(|separator| cells.positions().all(|column| self.is_ranking(column, separator)));
         contest.ranked |= cells.in_order;
         let mut spellings: BTreeMap<String, BTreeMap<&str, usize>> = BTreeMap::new();
         for cell in cells.positions().flat_map(|column| self.cells(column)) {
@@ -409,8 +406,7 @@ impl<'r> Sample<'r> {
 
     /// Whether the name lists in `column` are rankings: they are separated by ` > `, or all have the same names in
     /// varying order.
-    fn is_ranking(&self, column: usize, separator: Option<&'static str>) -> bool {
-        let Some(separator) = separator else { return false };
+    fn is_ranking(&self, column: usize, separator: &str) -> bool {
         let orders: BTreeSet<Vec<&str>> = self.cells(column).map(|cell| split_names(cell, separator)).collect();
         let sets: BTreeSet<BTreeSet<&str>> = orders.iter().map(|order| order.iter().copied().collect()).collect();
         separator == SEPARATORS[0] || (sets.len() == 1 && orders.len() > 1)
@@ -418,7 +414,7 @@ impl<'r> Sample<'r> {
 }
 
 /// Splits `cell` at `separator` into trimmed, non-empty names.
-fn split_names<'c>(cell: &'c str, separator: &str) -> Vec<&'c str> {
+pub(crate) fn split_names<'c>(cell: &'c str, separator: &str) -> Vec<&'c str> {
     cell.split(separator).map(str::trim).filter(|part| !part.is_empty()).collect()
 }
 
@@ -453,8 +449,8 @@ pub(crate) fn read(list: ListLayout, mut sheet: Sheet, rest: Rows, take: &mut dy
                 all.extend(cells.marks(&mut contests[at], row).map(|marks| Answer { contest: at, marks: Ok(marks) }));
             }
             for answer in &*all {
-                if let (Some(most), Ok(marks)) = (most.get_mut(answer.contest), &answer.marks) {
-                    *most = marks.votes.len().max(*most);
+                if let Some(most) = most.get_mut(answer.contest) {
+                    *most = answer.votes().len().max(*most);
                 }
             }
             // Among several contests, a row without any mark may be a remark or an unused number.
@@ -466,7 +462,7 @@ pub(crate) fn read(list: ListLayout, mut sheet: Sheet, rest: Rows, take: &mut dy
                 }
             }
         });
-        take.ballot(&contests, &Ballot { file: 0, row, column: None, times: 1, answers: Ok(answers) })?;
+        take.ballot(&contests, &Ballot::in_table(row, 1, Ok(answers)))?;
         // Do not cache a row with a number: with another first cell it could be a totals row.
         Ok(!cells.iter().any(|cells| has_number(row, cells)))
     })?;
@@ -475,7 +471,7 @@ pub(crate) fn read(list: ListLayout, mut sheet: Sheet, rest: Rows, take: &mut dy
     }
     for (contest, most) in contests.iter_mut().zip(most).filter(|(contest, _)| checkbox_contests.contains(&contest.id))
     {
-        contest.votes_found = u64::try_from(most).ok().filter(|most| *most > 1);
+        contest.votes_found = Some(most as u64).filter(|most| *most > 1);
     }
     take.end(&sheet, &contests)
 }

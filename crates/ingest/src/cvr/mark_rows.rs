@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote, folded};
+use super::ballot::{Answer, Ballot, Choice, Contest, ContestRegistry, Marks, Take, Verdict, Vote, folded};
 use super::lists::DEFAULT_CONTEST;
 use super::words::{NoChoice, is_choice_header, is_in_word_list, is_marked, is_voter_header, no_choice};
 use crate::cvr::table::is_header;
@@ -88,8 +88,7 @@ impl LongLayout {
 /// The contests found so far, and each ballot's marks by contest index.
 #[derive(Default)]
 struct BallotCollector {
-    contests: Vec<Contest>,
-    known: HashMap<String, usize>,
+    registry: ContestRegistry,
     ballots: HashMap<(Vec<u8>, Vec<u8>), BTreeMap<usize, Marks>>,
 }
 
@@ -97,15 +96,9 @@ impl BallotCollector {
     /// Adds the mark in `row`, whose index is `at`, to its ballot, registering a new contest or choice.
     fn add(&mut self, columns: &LongLayout, row: &Row, at: usize) {
         let name = columns.contest.map_or_else(|| DEFAULT_CONTEST.to_owned(), |column| folded(text(row.cell(column))));
-        let contest = *self.known.entry(name.to_lowercase()).or_insert_with(|| {
-            self.contests.push(Contest {
-                id: name.clone(),
-                name,
-                ranked: columns.rank.is_some(),
-                ..Contest::default()
-            });
-            self.contests.len() - 1
-        });
+        let contest = self
+            .registry
+            .contest_index(name.to_lowercase(), || Contest { ranked: columns.rank.is_some(), ..Contest::named(&name) });
         let marks = self.ballots.entry(columns.ballot_key(row, at)).or_default().entry(contest).or_default();
         let choice = folded(text(row.cell(columns.choice)));
         if let Some(said) = no_choice(&choice) {
@@ -119,25 +112,20 @@ impl BallotCollector {
             marks.passed_over.extend(rank.map(|rank| (rank, None)));
             return;
         }
-        let choices = &mut self.contests[contest].choices;
-        let alike = || choices.iter().position(|other| other.name.to_lowercase() == choice.to_lowercase());
-        let known = choices.iter().position(|other| other.name == choice).or_else(alike);
-        let choice = known.unwrap_or_else(|| {
-            choices.push(Choice::named(&choice));
-            choices.len() - 1
-        });
+        let choice = self.registry.choice_index(contest, choice.to_lowercase(), || Choice::named(&choice));
         let cell = |column: usize| text(row.cell(column)).trim();
         let marked = columns.marked.is_none_or(|column| is_marked(cell(column)) == Some(true));
         let rank = columns.rank.map_or(Some(1), |column| cell(column).parse().ok());
-        let vote = rank.filter(|_| marked).map(|rank| Vote { choice, rank, number: 1 });
-        marks.votes.extend(vote.filter(|vote| !marks.votes.contains(vote)));
+        if let Some(rank) = rank.filter(|_| marked) {
+            marks.add_vote(Vote { choice, rank, number: 1 });
+        }
     }
 }
 
-/// Passes the table's ballots to `take` in two passes: `marks` is read to collect the marks, then `sheet` to emit each
-/// ballot at its first row.
-pub(crate) fn read(columns: &LongLayout, mut marks: Sheet, mut sheet: Sheet, take: &mut dyn Take) -> Result<(), Error> {
-    let mut collector = BallotCollector::default();
+/// Passes the table's ballots to `take` in two passes: one collects the marks, and one emits each ballot at its first
+/// row.
+pub(crate) fn read(columns: &LongLayout, mut sheet: Sheet, take: &mut dyn Take) -> Result<(), Error> {
+    let (mut marks, mut collector) = (sheet.clone(), BallotCollector::default());
     let header = take.flags().skips_repeated_headers.then(|| marks.headers().to_vec());
     let mut at = 0;
     while let Some(row) = marks.next_row()? {
@@ -146,10 +134,9 @@ pub(crate) fn read(columns: &LongLayout, mut marks: Sheet, mut sheet: Sheet, tak
         }
         at += 1;
     }
-    let BallotCollector { mut contests, mut ballots, .. } = collector;
+    let BallotCollector { registry: ContestRegistry { mut contests, .. }, mut ballots } = collector;
     for (at, contest) in contests.iter_mut().enumerate() {
-        let most = ballots.values().filter_map(|ballot| ballot.get(&at)).map(|marks| marks.votes.len()).max();
-        let most = most.and_then(|most| u64::try_from(most).ok());
+        let most = ballots.values().filter_map(|ballot| ballot.get(&at)).map(|marks| marks.votes.len() as u64).max();
         contest.votes_found = most.filter(|most| *most > 1 && !contest.ranked);
     }
     let members: Vec<usize> = [columns.number, columns.station].into_iter().flatten().collect();
@@ -164,7 +151,7 @@ pub(crate) fn read(columns: &LongLayout, mut marks: Sheet, mut sheet: Sheet, tak
         let answers =
             ballot.unwrap_or_default().into_iter().map(|(contest, marks)| Answer { contest, marks: Ok(marks) });
         let answers: Vec<Answer> = answers.collect();
-        take.ballot(&contests, &Ballot { file: 0, row: &row, column: None, times: 1, answers: Ok(&answers) })?;
+        take.ballot(&contests, &Ballot::in_table(&row, 1, Ok(&answers)))?;
     }
     take.end(&sheet, &contests)
 }

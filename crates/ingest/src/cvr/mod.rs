@@ -38,17 +38,16 @@ use saylau_sources::error::Error;
 use saylau_sources::folder::{Bytes, ReadFile};
 use saylau_sources::form::Form;
 use saylau_sources::opening::{self, OpenSettings, Opened, explain};
-use saylau_sources::sheet::RowPlace;
+use saylau_sources::sheet::{RowPlace, Shape, Sheet};
 
 use self::ballot::Take;
 pub(crate) use self::export::{ExportInput, sets_of};
-use self::export::{Parts, is_archive, is_lookup_table};
+use self::export::{Parts, finish_file, is_archive, is_lookup_table};
 use self::position::Position;
 use self::rows::Rows;
 
 /// The voting system that a file of cast vote records comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-#[non_exhaustive]
 pub(crate) enum System {
     /// The NIST SP 1500-103 common data format, in JSON or XML.
     Nist,
@@ -101,36 +100,37 @@ pub(crate) fn is_export(name: &str, head: &[u8]) -> bool {
 const NOTATION_BYTES: usize = 64;
 
 /// How many bytes at the start of a file are sampled to detect its format.
-const SAMPLE_BYTES: u64 = 256 << 10;
+const SAMPLE_BYTES: usize = 256 << 10;
 
-/// Implements [`read`] for inputs that need not be on disk.
-fn read_export(
+/// Streams the ballots of an export, or of a `form`, to `take`. Returns the detected system and the digests of the
+/// files read, or `None` if the files are not cast vote records.
+///
+/// `blank_without` applies to NIST files, when a record omits a contest: `true` means that the voter left the contest
+/// blank, `false` that it was not on the ballot.
+pub(crate) fn read_by(
+    form: Option<&Form>,
     mut files: Vec<ExportInput>,
     wanted: &OpenSettings,
     blank_without: Option<bool>,
     take: &mut dyn Take,
 ) -> Result<Option<(System, Vec<ReadFile>)>, Error> {
+    if let (Some(form), [file]) = (form, files.as_mut_slice()) {
+        return Ok(Some((System::List, vec![form::read(file, wanted, form, take)?])));
+    }
     if files.len() > 1 && is_lookup_table(&files[1]) {
         let beside = files.split_off(1);
-        let Some((system, mut ballots)) = read_export(files, wanted, blank_without, take)? else { return Ok(None) };
+        let Some((system, mut ballots)) = read_by(None, files, wanted, blank_without, take)? else { return Ok(None) };
         ballots.extend(Parts::open(&beside, wanted)?.finish()?);
         return Ok(Some((system, ballots)));
     }
     if let [file] = files.as_mut_slice()
         && !is_archive(file, wanted)?
     {
-        let opened = file.opened.take().map_or_else(|| file.path.stream_to_count(&file.name, wanted), Ok)?;
-        let Opened { mut text, read_as, stamp } = opened;
-        if !take.needs_digest() {
-            stamp.skip_digest();
-        }
+        let Opened { mut text, read_as, stamp } = file.open(wanted, take)?;
         let mut head = Vec::new();
-        (&mut text).take(SAMPLE_BYTES).read_to_end(&mut head).map_err(|error| explain(&file.name, error))?;
-        let first = String::from_utf8_lossy(&head[..head.len().min(NOTATION_BYTES)])
-            .trim_start_matches('\u{feff}')
-            .trim()
-            .to_owned();
-        if !first.starts_with(['{', '<']) {
+        (&mut text).take(SAMPLE_BYTES as u64).read_to_end(&mut head).map_err(|error| explain(&file.name, error))?;
+        let start = String::from_utf8_lossy(&head[..head.len().min(NOTATION_BYTES)]);
+        if !start.trim_start_matches('\u{feff}').trim().starts_with(['{', '<']) {
             let system = if blt::is_blt(&String::from_utf8_lossy(&head)) {
                 blt::read(&file.name, &opening::read_whole(&file.name, head.chain(text), wanted)?, take)?;
                 System::Blt
@@ -140,9 +140,7 @@ fn read_export(
                 table::read(system, separator, &first, rest, wanted, take)?;
                 system
             };
-            let digest = stamp.take().ok_or_else(|| Error::internal("a file was read without its digest"))?;
-            let read = ReadFile { sha256: digest.sha256, length: digest.length, read_as, bytes: None };
-            return Ok(Some((system, vec![read])));
+            return Ok(Some((system, vec![finish_file(&stamp, read_as)?])));
         }
     }
     let mut parts = Parts::open(&files, wanted)?;
@@ -150,7 +148,7 @@ fn read_export(
         Some(system) => system,
         None if parts.is_archive() => {
             let Some((system, separator, content)) = table::concatenate(&mut parts, wanted)? else { return Ok(None) };
-            let (first, rest) = Rows::open(parts.file_name(), content.as_slice(), separator, None)?;
+            let (first, rest) = Rows::open(&files[0].name, content.as_slice(), separator, None)?;
             table::read(system, separator, &first, rest, wanted, take)?;
             return Ok(Some((system, parts.finish()?)));
         }
@@ -164,28 +162,17 @@ fn read_export(
     Ok(Some((system, parts.finish()?)))
 }
 
-/// Streams the ballots of an export, or of a `form`, to `take`. Returns the detected system and the digests of the files read, or `None`
-/// if the files are not cast vote records.
-///
-/// `blank_without` applies to NIST files, when a record omits a contest: `true` means that the voter left the contest
-/// blank, `false` that it was not on the ballot.
-pub(crate) fn read_by(
-    form: Option<&Form>,
-    files: Vec<ExportInput>,
-    wanted: &OpenSettings,
-    blank_without: Option<bool>,
-    take: &mut dyn Take,
-) -> Result<Option<(System, Vec<ReadFile>)>, Error> {
-    match (form, &files[..]) {
-        (Some(form), [file]) => Ok(Some((System::List, vec![form::read(file, wanted, form, take)?]))),
-        _ => read_export(files, wanted, blank_without, take),
-    }
-}
-
 /// Builds an in-memory CSV file with only a header row of `members`, so that record fields can be treated as columns.
 fn header_only_file(path: &str, members: &[&str]) -> Bytes {
     let content = format!("{}\n", members.join(",")).into_bytes();
     Bytes { path: path.to_owned(), content, ..Bytes::default() }
+}
+
+/// Opens a [`header_only_file`] and announces all its columns to `take` as origin columns.
+fn begin_records<'h>(header: &'h Bytes, take: &mut dyn Take) -> Result<Sheet<'h>, Error> {
+    let sheet = Sheet::open(header, Shape { delimiter: b',', header_rows: 1 })?;
+    take.begin(&sheet, &(0..sheet.headers().len()).collect::<Vec<_>>())?;
+    Ok(sheet)
 }
 
 /// Converts a record's position in a JSON or XML file to an empty row range at that line and offset.

@@ -1,13 +1,12 @@
 //! A reader that tracks its line and column, and keeps the current line for error messages.
 //!
 //! The JSON and XML parsers stream their input and report no position that a user could look up, so the bytes are
-//! tracked as they are consumed. The parser owns the reader, and others query the position through a shared handle.
+//! tracked as they are consumed.
 
-use std::cell::RefCell;
 use std::io::{self, BufRead, BufReader, Read};
-use std::rc::Rc;
 
 use saylau_sources::error::Spot;
+use saylau_sources::sheet::BYTE_ORDER_MARK;
 
 /// The most bytes of the current line that are kept for error messages.
 const MAX_LINE_BYTES: usize = 64 << 10;
@@ -25,41 +24,13 @@ pub(crate) struct Position {
 
 /// The position state that a [`TrackingReader`] updates as bytes are consumed.
 #[derive(Default)]
-pub(crate) struct TrackedState {
+struct TrackedState {
     /// The offset just after the last byte read, with the line and column of the last character.
     at: Position,
     /// The position of the last `<`.
     tag: Position,
     /// The current line so far, up to [`MAX_LINE_BYTES`].
     line: Vec<u8>,
-}
-
-/// A shared handle for querying the position of a [`TrackingReader`] while a parser owns it.
-#[derive(Clone, Default)]
-pub(crate) struct PositionHandle(Rc<RefCell<TrackedState>>);
-
-impl PositionHandle {
-    /// The position of the last character read.
-    pub(crate) fn last(&self) -> Position {
-        let at = self.0.borrow().at;
-        Position { offset: at.offset.saturating_sub(1), ..at }
-    }
-
-    /// The position of the last `<` read, which is the start of the latest XML tag.
-    pub(crate) fn tag(&self) -> Position {
-        self.0.borrow().tag
-    }
-
-    /// An error location that points at the last character read, with the text of its line.
-    pub(crate) fn spot(&self) -> Spot {
-        let seen = self.0.borrow();
-        let text = String::from_utf8_lossy(&seen.line).into_owned();
-        let end = text.len();
-        let start = text.char_indices().next_back().map_or(0, |(at, _)| at);
-        let mut spot = Spot::in_text(&text, start..end);
-        spot.line = usize::try_from(seen.at.line.max(1)).unwrap_or(usize::MAX);
-        spot
-    }
 }
 
 impl TrackedState {
@@ -76,41 +47,57 @@ impl TrackedState {
 
     /// Advances the offset, line and column over `bytes`, and updates the text of the current line.
     fn advance(&mut self, bytes: &[u8]) {
-        self.at.offset += to_u64(bytes.len());
+        self.at.offset += bytes.len() as u64;
         let mut rest = bytes;
         if let Some(end) = memchr::memrchr(b'\n', bytes) {
-            self.at.line += to_u64(memchr::memchr_iter(b'\n', bytes).count());
+            self.at.line += memchr::memchr_iter(b'\n', bytes).count() as u64;
             self.at.column = 0;
             self.line.clear();
             rest = &bytes[end + 1..];
         }
         // UTF-8 continuation bytes do not start a new column.
-        self.at.column += to_u64(rest.iter().filter(|byte| **byte & 0xc0 != 0x80).count());
+        self.at.column += rest.iter().filter(|byte| **byte & 0xc0 != 0x80).count() as u64;
         let room = MAX_LINE_BYTES.saturating_sub(self.line.len());
         self.line.extend_from_slice(&rest[..rest.len().min(room)]);
     }
 }
 
-fn to_u64(length: usize) -> u64 {
-    u64::try_from(length).unwrap_or(u64::MAX)
-}
-
 /// A buffered reader that tracks the position of the bytes consumed.
 pub(crate) struct TrackingReader<R> {
     inner: BufReader<R>,
-    watch: PositionHandle,
+    state: TrackedState,
 }
 
 impl<R: Read> TrackingReader<R> {
-    /// Wraps `inner`, skipping a UTF-8 byte order mark. Also returns the handle for querying the position.
-    pub(crate) fn new(inner: R) -> io::Result<(Self, PositionHandle)> {
-        let watch = PositionHandle::default();
-        watch.0.borrow_mut().at.line = 1;
-        let mut counted = Self { inner: BufReader::with_capacity(1 << 16, inner), watch: watch.clone() };
-        if counted.inner.fill_buf()?.starts_with(b"\xef\xbb\xbf") {
-            counted.inner.consume(3);
+    /// Wraps `inner`, skipping a UTF-8 byte order mark.
+    pub(crate) fn new(inner: R) -> io::Result<Self> {
+        let mut reader = Self { inner: BufReader::with_capacity(1 << 16, inner), state: TrackedState::default() };
+        reader.state.at.line = 1;
+        if reader.inner.fill_buf()?.starts_with(BYTE_ORDER_MARK) {
+            reader.inner.consume(BYTE_ORDER_MARK.len());
         }
-        Ok((counted, watch))
+        Ok(reader)
+    }
+
+    /// The position of the last character read.
+    pub(crate) fn last(&self) -> Position {
+        let at = self.state.at;
+        Position { offset: at.offset.saturating_sub(1), ..at }
+    }
+
+    /// The position of the last `<` read, which is the start of the latest XML tag.
+    pub(crate) fn tag(&self) -> Position {
+        self.state.tag
+    }
+
+    /// An error location that points at the last character read, with the text of its line.
+    pub(crate) fn spot(&self) -> Spot {
+        let text = String::from_utf8_lossy(&self.state.line).into_owned();
+        let end = text.len();
+        let start = text.char_indices().next_back().map_or(0, |(at, _)| at);
+        let mut spot = Spot::in_text(&text, start..end);
+        spot.line = usize::try_from(self.state.at.line.max(1)).unwrap_or(usize::MAX);
+        spot
     }
 
     /// Skips whitespace and peeks at the next byte; `None` at the end of the input.
@@ -137,16 +124,14 @@ impl<R: Read> BufRead for TrackingReader<R> {
 
     fn consume(&mut self, amount: usize) {
         let bytes = self.inner.buffer();
-        self.watch.0.borrow_mut().track(&bytes[..amount.min(bytes.len())]);
+        self.state.track(&bytes[..amount.min(bytes.len())]);
         self.inner.consume(amount);
     }
 }
 
 impl<R: Read> Read for TrackingReader<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
-        let bytes = self.fill_buf()?;
-        let amount = bytes.len().min(buffer.len());
-        buffer[..amount].copy_from_slice(&bytes[..amount]);
+        let amount = self.fill_buf()?.read(buffer)?;
         self.consume(amount);
         Ok(amount)
     }
@@ -158,14 +143,14 @@ mod tests {
 
     #[test]
     fn places_are_counted_in_lines_and_characters() {
-        let (mut reader, watch) = TrackingReader::new("\u{feff}бір\n<екі".as_bytes()).unwrap();
+        let mut reader = TrackingReader::new("\u{feff}бір\n<екі".as_bytes()).unwrap();
         let mut byte = [0];
-        while watch.last().line < 2 || watch.last().column < 2 {
+        while reader.last().line < 2 || reader.last().column < 2 {
             reader.read_exact(&mut byte).unwrap();
         }
-        assert_eq!(watch.tag(), Position { offset: 7, line: 2, column: 1 });
-        assert_eq!((watch.spot().line, watch.spot().column()), (2, 2));
+        assert_eq!(reader.tag(), Position { offset: 7, line: 2, column: 1 });
+        assert_eq!((reader.spot().line, reader.spot().column()), (2, 2));
         reader.read_to_end(&mut Vec::new()).unwrap();
-        assert_eq!(watch.last().column, 4);
+        assert_eq!(reader.last().column, 4);
     }
 }

@@ -61,7 +61,7 @@ pub(crate) fn detect_layout(rows: &[Vec<String>]) -> Option<MarkLayout> {
     for (column, name) in header.iter().enumerate() {
         if ranked.contains(&column) {
             let (title, name) = split_candidate_header(name).filter(|_| asked).unwrap_or(("Choice", name));
-            let contest = Contest { name: folded(title), id: folded(title), ranked: true, ..Contest::default() };
+            let contest = Contest { ranked: true, ..Contest::named(&folded(title)) };
             columns.add_column(column, contest, name, None);
         } else {
             columns.members.push(column);

@@ -189,10 +189,10 @@ impl AnswerCache {
         }
         self.fresh.clear();
         read(&mut self.fresh);
-        let votes = |answer: &Answer| answer.marks.as_ref().map_or(0, |marks| size_of_val(&marks.votes[..]));
+        let votes = |answer: &Answer| size_of_val(answer.votes());
         let held = size_of_val(&self.fresh[..]) + self.fresh.iter().map(votes).sum::<usize>() + ENTRY_OVERHEAD;
-        if let Some((cells, bytes_left)) =
-            cells.and_then(|cells| Some((cells, self.bytes_left.checked_sub(held + cells.len())?)))
+        if let Some(cells) = cells
+            && let Some(bytes_left) = self.bytes_left.checked_sub(held + cells.len())
         {
             self.bytes_left = bytes_left;
             self.known.insert(cells.into(), self.kept.len()..self.kept.len() + self.fresh.len());

@@ -17,7 +17,7 @@ const MAX_DISTINCT_VALUES: usize = 12;
 pub(crate) type Beside<'b> = &'b dyn Fn(&[String], &[usize]) -> Vec<(usize, bool)>;
 
 /// Ballot and vote counts per choice, grouped by the values of selected columns.
-#[derive(Clone, Default)]
+#[derive(Default)]
 pub(crate) struct Sums {
     /// All headers of the sheet.
     pub headers: Vec<String>,
@@ -32,7 +32,6 @@ pub(crate) struct Sums {
 }
 
 /// The distinct values of one grouping column.
-#[derive(Clone)]
 pub(crate) struct Cells {
     /// The column's zero-based index.
     pub at: usize,
@@ -43,7 +42,6 @@ pub(crate) struct Cells {
 }
 
 /// The counts for one group of ballots that agree in all grouping columns.
-#[derive(Clone)]
 pub(crate) struct Place {
     /// For each grouping column, the index of this group's value in [`Cells::values`].
     pub codes: Vec<usize>,
@@ -96,8 +94,8 @@ impl SumsBuilder {
         let (origin, paper) = &mut self.last;
         *origin = (place, ballot.times);
         paper.clear();
-        for answer in ballot.answers.as_ref().map_or_default(|answers| *answers) {
-            let votes = answer.marks.as_ref().map_or_default(|marks| marks.votes.as_slice());
+        for answer in ballot.readable_answers() {
+            let votes = answer.votes();
             let marked = votes.iter().map(|vote| (Some(vote.choice), if vote.rank == 1 { vote.number } else { 0 }));
             for (choice, number) in marked.chain(votes.is_empty().then_some((None, 1))) {
                 let at = *self.choices.entry((answer.contest, choice)).or_insert_with(|| {

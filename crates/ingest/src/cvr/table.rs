@@ -34,7 +34,8 @@ pub(crate) fn recognise(head: &[u8]) -> Option<(System, u8)> {
         if header.iter().all(|row| row.len() < 2) {
             return None;
         }
-        let table = &header[count_title_rows(&header)..];
+        let titles = count_title_rows(&header);
+        let table = &header[titles..];
         let system = if dominion_csv::parse_header(&header).is_some() {
             System::DominionCsv
         } else if clear_ballot::detect_layout(table).is_some() {
@@ -43,9 +44,9 @@ pub(crate) fn recognise(head: &[u8]) -> Option<(System, u8)> {
             System::Ess
         } else {
             let first = sample_rows(head, separator);
-            if ranks::detect_layout(&first[count_title_rows(&header).min(first.len())..]).is_some() {
+            if ranks::detect_layout(&first[titles.min(first.len())..]).is_some() {
                 System::Qualtrics
-            } else if is_list(&first) {
+            } else if mark_rows::detect_layout(&first).is_some() || lists::detect_layout(&first).is_some() {
                 System::List
             } else {
                 return None;
@@ -69,20 +70,11 @@ pub(crate) fn is_of_vendor(head: &[u8]) -> bool {
     })
 }
 
-/// Whether `rows` are the start of a generic ballot list, with one row per ballot or per mark.
-fn is_list(rows: &[Vec<String>]) -> bool {
-    mark_rows::detect_layout(rows).is_some() || lists::detect_layout(rows).is_some()
-}
-
 /// Parses the sample of rows used to detect generic ballot tables. It is limited to the first [`SAMPLE_BYTES`], so
 /// detection and reading see the same rows however much of `text` is loaded.
 fn sample_rows(text: &[u8], separator: u8) -> Vec<Vec<String>> {
-    let most = usize::try_from(SAMPLE_BYTES).unwrap_or(usize::MAX);
-    let end = if text.len() < most {
-        text.len()
-    } else {
-        text[..most].iter().rposition(|byte| *byte == b'\n').unwrap_or(most)
-    };
+    let end =
+        text.get(..SAMPLE_BYTES).map_or(text.len(), |sample| memchr::memrchr(b'\n', sample).unwrap_or(SAMPLE_BYTES));
     parse_rows(&text[..end], separator, lists::SAMPLE_ROWS)
 }
 
@@ -94,10 +86,14 @@ fn count_title_rows(first: &[Vec<String>]) -> usize {
 /// Parses up to `most` CSV rows from the start of `text`, with each cell trimmed.
 pub(crate) fn parse_rows(text: &[u8], separator: u8, most: usize) -> Vec<Vec<String>> {
     let text = text.strip_prefix("\u{feff}".as_bytes()).unwrap_or(text);
-    let mut reader = ReaderBuilder::new().delimiter(separator).has_headers(false).flexible(true).from_reader(text);
     let cells =
         |row: ByteRecord| row.iter().map(|cell| clean_cell(&String::from_utf8_lossy(cell)).to_owned()).collect();
-    reader.byte_records().map_while(Result::ok).take(most).map(cells).collect()
+    records(text, separator).take(most).map(cells).collect()
+}
+
+fn records(text: &[u8], separator: u8) -> impl Iterator<Item = ByteRecord> {
+    let reader = ReaderBuilder::new().delimiter(separator).has_headers(false).flexible(true).from_reader(text);
+    reader.into_byte_records().map_while(Result::ok)
 }
 
 /// Trims a cell and removes the `="17"` wrapper that makes spreadsheets treat a value as text.
@@ -120,10 +116,10 @@ pub(crate) fn concatenate(parts: &mut Parts, wanted: &OpenSettings) -> Result<Op
     let mut batches: Vec<(usize, Range<usize>)> = Vec::new();
     for part in 0..parts.len() {
         let name = parts.name(part).to_owned();
-        let left = wanted.max_bytes.unwrap_or(MOST_TEXT).saturating_sub(u64::try_from(all.len()).unwrap_or(u64::MAX));
+        let left = wanted.max_bytes.unwrap_or(MOST_TEXT).saturating_sub(all.len() as u64);
         let left = OpenSettings { max_bytes: Some(left), ..OpenSettings::default() };
-        let text = parts.parse(part, |reader, _| Ok(read_whole(&name, reader, &left)?))?;
-        let head = &text[..usize::try_from(SAMPLE_BYTES).unwrap_or(usize::MAX).min(text.len())];
+        let text = parts.parse(part, |reader| Ok(read_whole(&name, reader, &left)?))?;
+        let head = &text[..SAMPLE_BYTES.min(text.len())];
         if clear_ballot::is_lookup_table(&String::from_utf8_lossy(head)) {
             continue;
         }
@@ -153,9 +149,7 @@ pub(crate) fn concatenate(parts: &mut Parts, wanted: &OpenSettings) -> Result<Op
 
 /// The byte offset of the first row after `header_rows` rows.
 fn offset_after_rows(text: &[u8], separator: u8, header_rows: usize) -> usize {
-    let mut reader = ReaderBuilder::new().delimiter(separator).has_headers(false).flexible(true).from_reader(text);
-    let rows = reader.byte_records().map_while(Result::ok);
-    let next = rows.skip(header_rows).find_map(|row| row.position().map(csv::Position::byte));
+    let next = records(text, separator).skip(header_rows).find_map(|row| row.position().map(csv::Position::byte));
     next.and_then(|next| usize::try_from(next).ok()).unwrap_or(text.len())
 }
 
@@ -198,7 +192,7 @@ pub(crate) fn is_header(row: &Row, header: &[String]) -> bool {
 
 /// Opens `bytes` as a [`Sheet`] that skips `header_rows` rows and unwraps cells such as `="17"`.
 pub(crate) fn open(bytes: &Bytes, separator: u8, header_rows: usize) -> Result<Sheet<'_>, Error> {
-    let shape = Shape { delimiter: separator, header_rows: u64::try_from(header_rows).unwrap_or(u64::MAX) };
+    let shape = Shape { delimiter: separator, header_rows: header_rows as u64 };
     Ok(Sheet::open(bytes, shape)?.with_cells(Cells::FormulaText))
 }
 
@@ -212,22 +206,21 @@ pub(crate) fn read(
     wanted: &OpenSettings,
     take: &mut dyn Take,
 ) -> Result<(), Error> {
-    check_header_width(&bytes.path, &sample_rows(&bytes.content, separator))?;
+    let sample = sample_rows(&bytes.content, separator);
+    check_header_width(&bytes.path, &sample)?;
     let first = parse_rows(&bytes.content, separator, dominion_csv::MAX_HEADER_ROWS);
     let unknown = || Error::internal("a header is not the one it was recognised by");
     let titles = count_title_rows(&first);
     let table = &first[titles..];
     let own = || pad_header(table.first().cloned().unwrap_or_default(), table.get(1..).unwrap_or_default());
     if system == System::List {
-        let first = sample_rows(&bytes.content, separator);
-        if let Some(columns) = mark_rows::detect_layout(&first) {
+        if let Some(columns) = mark_rows::detect_layout(&sample) {
             let whole = rest.read_all(bytes, wanted)?;
-            let sheet = open(&whole, separator, 1)?.with_headers(&first[0], 1);
-            return mark_rows::read(&columns, sheet.clone(), sheet, take);
+            return mark_rows::read(&columns, open(&whole, separator, 1)?.with_headers(&sample[0], 1), take);
         }
-        let list = lists::detect_layout(&first).ok_or_else(unknown)?;
-        let names = pad_header(list.names.clone(), &first[list.header_rows..]);
-        let sheet = open(bytes, separator, list.header_rows)?.with_headers(&names, 1);
+        let list = lists::detect_layout(&sample).ok_or_else(unknown)?;
+        let names = pad_header(list.names.clone(), &sample[list.above.len()..]);
+        let sheet = open(bytes, separator, list.above.len())?.with_headers(&names, 1);
         return lists::read(list, sheet, rest, take);
     }
     let (header_rows, names, columns) = match system {
@@ -236,28 +229,25 @@ pub(crate) fn read(
             (rows, names, Some(columns))
         }
         System::ClearBallot => (titles + 1, own(), clear_ballot::detect_layout(table)),
-        System::Qualtrics => {
-            let first = sample_rows(&bytes.content, separator);
-            (titles + 1, own(), ranks::detect_layout(&first[titles.min(first.len())..]))
-        }
+        System::Qualtrics => (titles + 1, own(), ranks::detect_layout(&sample[titles.min(sample.len())..])),
         _ => (titles + 1, own(), None),
     };
     // A row may omit the cells after the last meaningful column.
     let filled = names.iter().rposition(|name| !name.is_empty()).map_or(0, |last| last + 1);
     // Some programs drop trailing empty cells, so an ES&S row needs only its origin columns.
     let least = if system == System::Ess { ess::first_contest(&names).min(filled) } else { filled };
-    let marked = columns.iter().flat_map(|columns| columns.marks.iter().flatten()).map(|mark| mark.column + 1).max();
-    let least = marked.unwrap_or(0).max(least);
+    let of_marks: Vec<usize> =
+        columns.iter().flat_map(|columns| columns.marks.iter().flatten()).map(|mark| mark.column).collect();
+    let least = of_marks.iter().map(|column| column + 1).fold(least, usize::max);
     let mut sheet = open(bytes, separator, header_rows)?.with_headers(&names, least);
     let Some(columns) = columns else { return ess::read(table, sheet, rest, take) };
     take.begin(&sheet, &columns.members)?;
     let status = (system == System::ClearBallot).then(|| clear_ballot::StatusColumns::from_header(&names));
-    let of_marks: Vec<usize> = columns.marks.iter().flatten().map(|mark| mark.column).collect();
     let mut cache = AnswerCache::new(of_marks.iter().copied());
     let has_ones = || {
         let is_one =
             |row: &Vec<String>| of_marks.iter().any(|at| row.get(*at).is_some_and(|cell| cell.starts_with('1')));
-        sample_rows(&bytes.content, separator).iter().skip(header_rows).any(is_one)
+        sample.iter().skip(header_rows).any(is_one)
     };
     let redaction =
         (take.flags().detects_redaction && system != System::Qualtrics).then(|| RedactionRule { single_x: has_ones() });
@@ -270,7 +260,7 @@ pub(crate) fn read(
         let unread = status.as_ref().is_some_and(|status| !status.is_readable(row));
         let mut give = |answers: &[Answer]| {
             let answers = if unread { Err(Reason::new(Code::NotAdjudicated)) } else { Ok(answers) };
-            take.ballot(&columns.contests, &Ballot { file: 0, row, column: None, times: 1, answers })
+            take.ballot(&columns.contests, &Ballot::in_table(row, 1, answers))
         };
         let all = columns.contests.iter().zip(&columns.marks).enumerate();
         if let Some(ballots) = columns.members.iter().find_map(|&member| merged_ballot_count(row.cell(member))) {
@@ -327,10 +317,7 @@ impl MarkLayout {
         let contest = &mut self.contests[at];
         contest.ranked |= rank > Some(1);
         // Several write-in lines share one name, and so one choice.
-        let choice = contest.choices.iter().position(|choice| choice.name == name).unwrap_or_else(|| {
-            contest.choices.push(Choice::named(name));
-            contest.choices.len() - 1
-        });
+        let choice = contest.find_or_add(Choice::named(name), |known, _| known.name == name);
         self.marks[at].push(MarkColumn { column, choice, rank });
     }
 }

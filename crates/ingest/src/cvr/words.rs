@@ -33,8 +33,8 @@ pub(crate) fn no_choice(cell: &str) -> Option<NoChoice> {
     match normalised(cell).as_str() {
         "n/a" | "notapplicable" | "notonballot" => Some(NoChoice::NotOnBallot),
         "overvote" | "overvoted" | "overvotes" => Some(NoChoice::Overvote),
-        letters if list_words("invalid").any(|word| word == letters) => Some(NoChoice::Invalid),
-        letters => list_words("undervote").any(|word| word == letters).then_some(NoChoice::Undervote),
+        letters if list_words("invalid").contains(&letters) => Some(NoChoice::Invalid),
+        letters => list_words("undervote").contains(&letters).then_some(NoChoice::Undervote),
     }
 }
 
@@ -81,16 +81,16 @@ pub(crate) fn is_ballot_metadata(header: &str) -> bool {
     !letters.is_empty() && is_concatenation(&letters, &["record"])
 }
 
-/// Whether `letters` is a concatenation of words from the word lists named in `sorts`.
-fn is_concatenation(letters: &str, sorts: &[&str]) -> bool {
-    let mut words = sorts.iter().flat_map(|sort| list_words(sort));
-    letters.is_empty() || words.any(|word| letters.strip_prefix(word).is_some_and(|rest| is_concatenation(rest, sorts)))
+/// Whether `letters` is a concatenation of words from the word lists named in `lists`.
+fn is_concatenation(letters: &str, lists: &[&str]) -> bool {
+    let mut words = lists.iter().flat_map(|list| list_words(list));
+    letters.is_empty() || words.any(|word| letters.strip_prefix(word).is_some_and(|rest| is_concatenation(rest, lists)))
 }
 
-/// Whether the whole `header` is in the word list named `sort`, ignoring case and reading spaces and hyphens as `_`.
-pub(crate) fn is_in_word_list(header: &str, sort: &str) -> bool {
+/// Whether the whole `header` is in the word list named `list`, ignoring case and reading spaces and hyphens as `_`.
+pub(crate) fn is_in_word_list(header: &str, list: &str) -> bool {
     let header = header.trim().to_lowercase().replace([' ', '-'], "_");
-    list_words(sort).any(|word| word == header)
+    list_words(list).contains(&header.as_str())
 }
 
 /// Whether `header` is empty or names an identifier column (id, station, region, contest), which must not be summed.
@@ -98,20 +98,31 @@ pub(crate) fn is_identifier_header(header: &str) -> bool {
     let plain = header.trim().to_lowercase().replace([' ', '-'], "_");
     plain.is_empty()
         || plain.ends_with("_id")
-        || ["number", "station", "place", "ballot", "contest"].iter().any(|sort| is_in_word_list(header, sort))
+        || ["number", "station", "place", "ballot", "contest"].iter().any(|list| is_in_word_list(header, list))
 }
 
 /// The word lists of `list_words.txt` by name; that file explains each list.
 static LIST_WORDS: LazyLock<HashMap<&str, Vec<&str>>> = LazyLock::new(|| {
     let mut words: HashMap<&str, Vec<&str>> = HashMap::new();
-    for (sort, line) in include_str!("list_words.txt").lines().filter_map(|line| line.split_once(" = ")) {
-        words.entry(sort).or_default().extend(line.split_whitespace());
+    for (list, line) in include_str!("list_words.txt").lines().filter_map(|line| line.split_once(" = ")) {
+        words.entry(list).or_default().extend(line.split_whitespace());
     }
     words
 });
 
-fn list_words(sort: &str) -> impl Iterator<Item = &'static str> {
-    LIST_WORDS.get(sort).into_iter().flatten().copied()
+fn list_words(list: &str) -> &'static [&'static str] {
+    LIST_WORDS.get(list).map_or_default(Vec::as_slice)
+}
+
+/// Whether the normalised `text` is in the word list named `list`.
+fn is_listed(text: &str, list: &str) -> bool {
+    list_words(list).contains(&normalised(text).as_str())
+}
+
+/// Whether `header` consists only of metadata words, and contains one from the word list named `list`.
+fn is_metadata_about(header: &str, list: &str) -> bool {
+    let letters = normalised(header);
+    is_metadata_header(header) && list_words(list).iter().any(|word| letters.contains(word))
 }
 
 /// Whether `header` consists only of words for ballot or voter metadata, as `Voter Name` and `Email Address` do. An
@@ -127,25 +138,22 @@ pub(crate) fn is_remarks_header(header: &str) -> bool {
 
 /// Whether `header` names a ballot status such as `Spoiled`, whose marks fall in rows where no candidate is marked.
 pub(crate) fn is_status_header(header: &str) -> bool {
-    is_metadata_header(header) && list_words("fate").any(|word| normalised(header).contains(word))
+    is_metadata_about(header, "fate")
 }
 
 /// Whether `header` names a column that identifies the voter or ballot, or gives the time of voting.
 pub(crate) fn is_voter_header(header: &str) -> bool {
-    let letters = normalised(header);
-    is_metadata_header(header) && list_words("voter").any(|word| letters.contains(word))
+    is_metadata_about(header, "voter")
 }
 
 /// Whether `header` names a column that online forms add, such as the respondent or a timestamp.
 pub(crate) fn is_form_header(header: &str) -> bool {
-    let letters = normalised(header);
-    is_metadata_header(header) && list_words("form").any(|word| letters.contains(word))
+    is_metadata_about(header, "form")
 }
 
 /// Whether `header` is a generic label for the voter's choice, such as `Choice`, `Vote` or `Candidate`.
 pub(crate) fn is_choice_header(header: &str) -> bool {
-    let letters = normalised(header);
-    list_words("choice").any(|word| word == letters)
+    is_listed(header, "choice")
 }
 
 /// Whether `cell` starts with a word for "total" or "sum" in English, Russian or Kazakh.
@@ -195,14 +203,12 @@ pub(crate) fn is_marked(cell: &str) -> Option<bool> {
 
 /// Whether `cell` is an answer to a question or roll call, such as `Yes`, `Against` or `Abstain`.
 pub(crate) fn is_answer(cell: &str) -> bool {
-    let letters = normalised(cell);
-    list_words("answer").any(|word| word == letters)
+    is_listed(cell, "answer")
 }
 
 /// Whether `cell` records an abstention or absence, such as `Abstain` or `Not voting`.
 pub(crate) fn is_abstention(cell: &str) -> bool {
-    let letters = normalised(cell);
-    list_words("abstention").any(|word| word == letters)
+    is_listed(cell, "abstention")
 }
 
 /// Normalises `text` to its letters, digits and slashes, in lower case.

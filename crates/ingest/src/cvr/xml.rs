@@ -3,6 +3,7 @@
 //! Each child is converted to the equivalent JSON value, so that later code handles both notations alike. Custom
 //! entities are rejected, as is nesting deeper than any supported format needs.
 
+use std::fmt::Display;
 use std::io::{self, BufRead};
 use std::sync::Arc;
 
@@ -10,12 +11,12 @@ use quick_xml::Reader;
 use quick_xml::escape::resolve_xml_entity;
 use quick_xml::events::{BytesStart, Event};
 use saylau_i18n::message::{Message, msg};
-use serde::Deserialize;
+use serde::de::DeserializeOwned;
 use serde_json::map::Entry;
 use serde_json::{Map, Value};
 
-use super::export::Failure;
-use super::position::{Position, PositionHandle};
+use super::export::{Failure, Source};
+use super::position::Position;
 
 /// Elements that may repeat within their parent, and so always become JSON arrays.
 const LISTS: [&str; 12] = [
@@ -53,11 +54,11 @@ const CONTAINERS: [&str; 12] = [
 const SKIPPED: [&str; 4] = ["BallotImage", "WriteInImage", "Annotation", "Code"];
 
 /// The deepest nesting accepted. The supported formats need seven levels, so this leaves a margin.
-const DEEPEST: usize = 32;
+const MAX_DEPTH: usize = 32;
 
 /// Deserializes a converted XML element into `T`.
-pub(crate) fn deserialize<T: for<'de> Deserialize<'de>>(value: Value) -> Result<T, Failure> {
-    serde_json::from_value(value).map_err(|error| Failure::Malformed(Message::same(error.to_string())))
+pub(crate) fn deserialize<T: DeserializeOwned>(value: Value) -> Result<T, Failure> {
+    serde_json::from_value(value).map_err(malformed)
 }
 
 /// A callback that receives a child of the root element: its name, JSON value and position.
@@ -66,8 +67,7 @@ pub(crate) type ChildHandler<'a> = dyn FnMut(&str, Value, Position) -> Result<()
 /// Converts each child of the root whose name is `wanted` to JSON and passes it to `take`. Fails if the root element is
 /// not called `root`.
 pub(crate) fn for_each_child(
-    reader: impl BufRead,
-    watch: &PositionHandle,
+    reader: &mut Source,
     root: &str,
     wanted: impl Fn(&str) -> bool,
     take: &mut ChildHandler,
@@ -87,15 +87,11 @@ pub(crate) fn for_each_child(
                 inside = true;
             }
             Event::Start(start) => {
-                let (at, name) = (watch.tag(), local_name(&start));
+                let (at, name) = (xml.get_ref().tag(), local_name(&start));
                 if wanted(&name) {
-                    let element = Element::new(&start)?;
-                    let value = element.read(&mut xml)?;
-                    take(&name, value, at)?;
+                    take(&name, Element::new(&start)?.read(&mut xml)?, at)?;
                 } else {
-                    let end = start.to_end().into_owned();
-                    let mut passed = Vec::new();
-                    xml.read_to_end_into(end.name(), &mut passed).map_err(failure)?;
+                    skip(&mut xml, &start)?;
                 }
             }
             Event::End(_) => return expect_end(&mut xml),
@@ -121,6 +117,11 @@ fn expect_end(xml: &mut Reader<impl BufRead>) -> Result<(), Failure> {
     }
 }
 
+/// Skips the element that begins with `start`.
+fn skip(xml: &mut Reader<impl BufRead>, start: &BytesStart) -> Result<(), Failure> {
+    xml.read_to_end_into(start.name(), &mut Vec::new()).map(drop).map_err(failure)
+}
+
 fn local_name(start: &BytesStart) -> String {
     start.local_name().into_inner().to_owned()
 }
@@ -137,10 +138,10 @@ impl Element {
     fn new(start: &BytesStart) -> Result<Self, Failure> {
         let mut members = Map::new();
         for attribute in start.attributes() {
-            let attribute = attribute.map_err(|error| Failure::Malformed(Message::same(error.to_string())))?;
+            let attribute = attribute.map_err(malformed)?;
             if attribute.key.local_name().into_inner() == "ObjectId" {
                 let value = attribute.normalized_value(quick_xml::XmlVersion::Implicit1_0);
-                let value = value.map_err(|error| Failure::Malformed(Message::same(error.to_string())))?.into_owned();
+                let value = value.map_err(malformed)?.into_owned();
                 members.insert("@id".to_owned(), Value::String(value));
             }
         }
@@ -148,42 +149,35 @@ impl Element {
     }
 
     /// Reads up to this element's closing tag and returns the element as a JSON value.
-    fn read(self, xml: &mut Reader<impl BufRead>) -> Result<Value, Failure> {
-        let mut open = vec![self];
+    fn read(mut self, xml: &mut Reader<impl BufRead>) -> Result<Value, Failure> {
+        let mut ancestors = Vec::new();
         let mut buffer = Vec::new();
         loop {
             buffer.clear();
-            let event = xml.read_event_into(&mut buffer).map_err(failure)?;
-            let depth = open.len();
-            let Some(last) = open.last_mut() else { return Err(Failure::Malformed(msg!("xml-no-open-element"))) };
-            match event {
-                Event::Start(start) if SKIPPED.contains(&local_name(&start).as_str()) => {
-                    let end = start.to_end().into_owned();
-                    let mut passed = Vec::new();
-                    xml.read_to_end_into(end.name(), &mut passed).map_err(failure)?;
+            match xml.read_event_into(&mut buffer).map_err(failure)? {
+                Event::Start(start) if SKIPPED.contains(&local_name(&start).as_str()) => skip(xml, &start)?,
+                Event::Start(_) if ancestors.len() + 1 == MAX_DEPTH => {
+                    return Err(Failure::Malformed(msg!("xml-depth-limit", deepest = MAX_DEPTH)));
                 }
-                Event::Start(_) if depth == DEEPEST => {
-                    return Err(Failure::Malformed(msg!("xml-depth-limit", deepest = DEEPEST)));
-                }
-                Event::Start(start) => open.push(Self::new(&start)?),
-                Event::Text(text) => last.text.push_str(&text.xml10_content()),
-                Event::CData(text) => last.text.push_str(&text.xml10_content()),
+                Event::Start(start) => ancestors.push(std::mem::replace(&mut self, Self::new(&start)?)),
+                Event::Text(text) => self.text.push_str(&text.xml10_content()),
+                Event::CData(text) => self.text.push_str(&text.xml10_content()),
                 Event::GeneralRef(reference) => {
                     if let Some(character) = reference.resolve_char_ref().map_err(failure)? {
-                        last.text.push(character);
+                        self.text.push(character);
                         continue;
                     }
                     let name = reference.xml10_content();
                     let unknown = || Failure::Malformed(msg!("xml-unknown-entity", name));
-                    last.text.push_str(resolve_xml_entity(&name).ok_or_else(unknown)?);
+                    self.text.push_str(resolve_xml_entity(&name).ok_or_else(unknown)?);
                 }
                 Event::End(_) => {
-                    let Some(closed) = open.pop() else { return Err(Failure::Malformed(msg!("xml-no-open-element"))) };
-                    let Some(parent) = open.last_mut() else { return Ok(closed.into_value()) };
-                    parent.add_child(closed);
+                    let Some(mut parent) = ancestors.pop() else { return Ok(self.into_value()) };
+                    parent.add_child(self);
+                    self = parent;
                 }
                 Event::Eof => {
-                    return Err(Failure::Malformed(msg!("xml-root-unclosed", root = last.name)));
+                    return Err(Failure::Malformed(msg!("xml-root-unclosed", root = self.name)));
                 }
                 _ => {}
             }
@@ -202,20 +196,12 @@ impl Element {
     fn add_child(&mut self, child: Self) {
         let name = child.name.clone();
         let value = match name.as_str() {
-            "CandidateIds" | "PartyIds" => {
-                Value::Array(child.text.split_whitespace().map(|id| Value::String(id.to_owned())).collect())
-            }
+            "CandidateIds" | "PartyIds" => child.text.split_whitespace().collect(),
             _ => child.into_value(),
         };
-        if LISTS.contains(&name.as_str()) {
-            match self.members.entry(name).or_insert_with(|| Value::Array(Vec::new())) {
-                Value::Array(list) => list.push(value),
-                other => *other = Value::Array(vec![value]),
-            }
-            return;
-        }
+        let is_list = LISTS.contains(&name.as_str());
         match self.members.entry(name) {
-            Entry::Vacant(free) => drop(free.insert(value)),
+            Entry::Vacant(free) => drop(free.insert(if is_list { Value::Array(vec![value]) } else { value })),
             // A repeat becomes an array. Deserializing rejects that for a single-valued field, and ignores it for the
             // other elements that the schemas allow to repeat.
             Entry::Occupied(mut before) => match before.get_mut() {
@@ -232,6 +218,10 @@ fn failure(error: quick_xml::Error) -> Failure {
             let copy = |error: Arc<io::Error>| io::Error::new(error.kind(), error.to_string());
             Failure::Unreadable(Arc::try_unwrap(error).unwrap_or_else(copy))
         }
-        error => Failure::Malformed(Message::same(error.to_string())),
+        error => malformed(error),
     }
+}
+
+fn malformed(error: impl Display) -> Failure {
+    Failure::Malformed(Message::same(error.to_string()))
 }

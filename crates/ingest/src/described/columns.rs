@@ -9,17 +9,17 @@ use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::Error;
 use saylau_sources::sheet::Sheet;
 use saylau_tally::count::Account;
-use saylau_tally::mapping::{self, Column, Mapping, Meaning};
+use saylau_tally::mapping::{self, Mapping, Meaning};
 use saylau_tally::text::Id;
 use toml::Spanned;
 
 use super::interner::Interner;
-use super::rows::Context;
+use super::rows::{Context, fixed_contest};
 use super::select::{MatchedColumn, select};
 use crate::readers::mapping::{add_columns, spellings};
 
 /// The indices of the columns that name a row's contest, station, region, constituency and version.
-#[derive(Clone, Debug)]
+#[derive(Default)]
 pub(super) struct PlaceColumns {
     pub contest: Vec<usize>,
     pub station: Vec<usize>,
@@ -29,10 +29,13 @@ pub(super) struct PlaceColumns {
 }
 
 impl PlaceColumns {
+    fn iter(&self) -> impl Iterator<Item = &usize> {
+        self.contest.iter().chain(&self.station).chain(&self.region).chain(&self.constituency).chain(&self.version)
+    }
+
     /// Returns the index of the rightmost of these columns.
     pub(super) fn last(&self) -> usize {
-        let Self { contest, station, region, constituency, version } = self;
-        contest.iter().chain(station).chain(region).chain(constituency).chain(version).copied().max().unwrap_or(0)
+        self.iter().copied().max().unwrap_or(0)
     }
 }
 
@@ -66,23 +69,23 @@ pub(super) struct DescribedColumns {
     pub total: Vec<(usize, Vec<String>)>,
     /// The further columns that a layout reads.
     pub of_layout: Vec<usize>,
+    /// The numeric columns that the source declares not to be votes.
+    pub not_votes: Vec<usize>,
 }
 
 impl DescribedColumns {
-    /// Returns the indices of all columns that are read, including `merged`.
-    pub(super) fn used(&self, merged: &[usize]) -> Vec<usize> {
-        let PlaceColumns { contest, station, region, constituency, version } = &self.place;
+    /// Returns the indices of all columns that are read.
+    pub(super) fn used(&self) -> Vec<usize> {
         let groups = self.groups.iter().flat_map(|group| group.choice.iter().chain(&group.votes));
         let sums = self.sums.iter().flat_map(|sum| sum.columns.iter().map(|(column, _)| column));
         let rules = [&self.keep, &self.drop, &self.total].into_iter().flatten().map(|(column, _)| column);
-        let place = contest.iter().chain(station).chain(region).chain(constituency).chain(version);
-        place
+        self.place
+            .iter()
             .chain(groups)
             .chain(sums)
             .chain(rules)
             .chain(&self.parts)
             .chain(&self.of_layout)
-            .chain(merged)
             .copied()
             .collect()
     }
@@ -125,9 +128,7 @@ pub(super) fn columns(
     let layout = if groups.is_empty() { mapping::Layout::Wide } else { mapping::Layout::Long };
     let mut mapping = Mapping::new(description.layout.unwrap_or(layout));
     mapping.check = source.purpose == Purpose::Check;
-    if let ContestSelector::Fixed(contest) = source.contest {
-        mapping.contest = Some(settings.election.contests[contest].id.clone());
-    }
+    mapping.contest = fixed_contest(source).map(|contest| settings.election.contests[contest].id.clone());
     add_columns(&mut mapping, sheet, Meaning::Contest, place.contest.iter().copied());
     add_columns(&mut mapping, sheet, Meaning::Station, place.station.iter().copied());
     add_columns(&mut mapping, sheet, Meaning::Region, place.region);
@@ -140,6 +141,7 @@ pub(super) fn columns(
         keep: rules(&description.keep)?,
         drop: rules(&description.drop)?,
         total: rules(&description.total)?,
+        not_votes: indices(&select_all(given, sheet, &source.not_votes)?),
         place,
         parts,
         groups,
@@ -152,8 +154,9 @@ pub(super) fn columns(
     };
     columns.sums = resolve_sums(given, sheet, texts, &columns, &mut mapping)?;
     let cells = columns
-        .used(&non_vote_columns(given, sheet)?)
+        .used()
         .into_iter()
+        .chain(columns.not_votes.iter().copied())
         .filter(|index| sheet.mapped(*index).position.is_some());
     columns.width = cells.max().map_or(0, |last| last + 1);
     Ok((columns, mapping))
@@ -163,11 +166,8 @@ pub(super) fn columns(
 /// that its `*` matches.
 fn resolve_groups(given: &Context, sheet: &Sheet) -> Result<Vec<ChoiceColumns>, Error> {
     let Context { file, description, .. } = *given;
-    let none = BTreeSet::new();
-    let selected = |names: &[Spanned<ColumnName>]| {
-        names.iter().map(|name| select(sheet, name, file, &none)).collect::<Result<Vec<_>, _>>()
-    };
-    let (choice, votes) = (selected(&description.choice)?, selected(&description.votes)?);
+    let (choice, votes) =
+        (select_all(given, sheet, &description.choice)?, select_all(given, sheet, &description.votes)?);
     if votes.is_empty() {
         return Ok(Vec::new());
     }
@@ -175,8 +175,7 @@ fn resolve_groups(given: &Context, sheet: &Sheet) -> Result<Vec<ChoiceColumns>, 
     if choice.iter().all(|columns| columns.len() == 1)
         && !description.choice.iter().any(|name| name.get_ref().is_pattern(sheet.headers()))
     {
-        let all = |columns: &[Vec<MatchedColumn>]| columns.concat().into_iter().map(|(_, column)| column);
-        return Ok(vec![ChoiceColumns { choice: all(&choice).collect(), votes: all(&votes).collect() }]);
+        return Ok(vec![ChoiceColumns { choice: indices(&choice), votes: indices(&votes) }]);
     }
     let captures: Vec<&str> = match choice.iter().chain(&votes).find(|columns| columns.len() > 1) {
         Some(matches) => matches.iter().map(|(star, _)| star.as_str()).collect(),
@@ -204,10 +203,13 @@ fn resolve_groups(given: &Context, sheet: &Sheet) -> Result<Vec<ChoiceColumns>, 
     captures.iter().map(group).collect()
 }
 
-/// Returns the indices of the numeric columns that the source declares not to be votes.
-pub(super) fn non_vote_columns(given: &Context, sheet: &Sheet) -> Result<Vec<usize>, Error> {
-    let selected = given.source.not_votes.iter().map(|name| select(sheet, name, given.file, &BTreeSet::new()));
-    Ok(selected.collect::<Result<Vec<_>, _>>()?.into_iter().flatten().map(|(_, column)| column).collect())
+/// Returns the columns that match each of `names`.
+fn select_all(given: &Context, sheet: &Sheet, names: &[Spanned<ColumnName>]) -> Result<Vec<Vec<MatchedColumn>>, Error> {
+    names.iter().map(|name| select(sheet, name, given.file, &BTreeSet::new())).collect()
+}
+
+fn indices(matches: &[Vec<MatchedColumn>]) -> Vec<usize> {
+    matches.iter().flatten().map(|(_, column)| *column).collect()
 }
 
 /// Resolves the columns of `[source.figures]` and records them in `mapping`.
@@ -219,7 +221,7 @@ fn resolve_sums(
     mapping: &mut Mapping,
 ) -> Result<Vec<SummedColumns>, Error> {
     let Context { file, description, .. } = *given;
-    let mut used: BTreeSet<usize> = columns.used(&[]).into_iter().chain(non_vote_columns(given, sheet)?).collect();
+    let mut used: BTreeSet<usize> = columns.used().into_iter().chain(columns.not_votes.iter().copied()).collect();
     let mut sums = Vec::new();
     let (wildcards, named): (Vec<_>, Vec<_>) = description.figures.iter().partition(|(name, _)| name.get_ref() == "*");
     let mut unique: FxHashMap<&str, Option<usize>> = FxHashMap::default();
@@ -243,7 +245,7 @@ fn resolve_sums(
         used.extend(terms.iter().map(|(column, _)| *column));
         let label = description.meaning(name.get_ref());
         let account = Account::from_name(label);
-        let mapped: Vec<Column> = terms.iter().map(|(column, _)| sheet.mapped(*column)).collect();
+        let mapped: Vec<_> = terms.iter().map(|(column, _)| sheet.mapped(*column)).collect();
         match (account, Id::new(label), mapped.as_slice()) {
             (Some(account), ..) => drop(mapping.accounts.insert(account, mapped)),
             (None, Ok(id), [only]) => drop(mapping.options.insert(id, only.clone())),

@@ -20,6 +20,7 @@ use super::shared_table::SharedTable;
 use crate::grouped::{Digests, DraftHints};
 use crate::inputs::InputFile;
 use crate::readers::source_rows::SourceRows;
+use crate::readers::unpacked::read_file;
 
 /// A file larger than this many bytes is streamed in blocks instead of being kept in memory.
 const STREAMING_THRESHOLD: usize = 2 << 20;
@@ -64,7 +65,7 @@ impl<'a> FileReader<'a> {
         let mut bytes = self.bytes.take().map_or_else(|| self.folder.read_text(path, opening), Ok)?;
         normalise_line_ends(&mut bytes.content);
         let (digest, read_as) = (Digest { sha256: bytes.sha256.clone(), length: bytes.length }, bytes.read_as.clone());
-        let reshaped = shape::reshape(&bytes, given.source, given.description)?;
+        let reshaped = shape::reshape(given, &bytes)?;
         let (mut table, mut sheet) = TableReader::open(given, usage, &bytes, reshaped.as_ref(), texts)?;
         if let Some(width) = sheet.width().filter(|_| is_plain && self.has_several_sources && self.table.is_none()) {
             let rows = CodedRows::read(sheet.content(), opening.delimiter, width).ok();
@@ -91,7 +92,7 @@ impl<'a> FileReader<'a> {
         let kept;
         (kept, self.bytes) =
             if self.has_several_sources { (is_first.then(|| copy(&bytes)), Some(bytes)) } else { (Some(bytes), None) };
-        Ok((ReadFile { sha256: digest.sha256, length: digest.length, read_as, bytes: kept }, reading, extract))
+        Ok((ReadFile { bytes: kept, ..read_file(digest, read_as) }, reading, extract))
     }
 
     /// Opens the file if it is large.
@@ -139,9 +140,7 @@ impl<'a> FileReader<'a> {
             let encode = || self.encode(sheet.width().filter(|_| self.has_several_sources)?);
             self.table = known.cloned().or_else(encode).map(SharedTable::new);
         }
-        let with_file = |(reading, extract), Digest { sha256, length }| {
-            (ReadFile { sha256, length, read_as, bytes: None }, reading, extract)
-        };
+        let with_file = |(reading, extract), digest| (read_file(digest, read_as), reading, extract);
         if let Some(shared) = &mut self.table {
             if table.read_shared(&mut sheet, shared) {
                 return Ok(Some(with_file(table.finish(&sheet), shared.file.digest.clone())));

@@ -37,8 +37,8 @@ impl Interner {
 
     /// Interns a string and returns its id.
     pub(super) fn intern(&mut self, text: &str) -> u32 {
-        if let Some(id) = self.ids.get(text) {
-            return *id;
+        if let Some(id) = self.lookup(text) {
+            return id;
         }
         let composed = (!self.is_exact && !text.is_ascii() && !is_nfc(text)).then(|| text.nfc().collect::<String>());
         let shared: Arc<str> = text.into();

@@ -41,7 +41,7 @@ pub(crate) use self::totals::{FigureName, PendingMismatch};
 use crate::Options;
 use crate::grouped::DraftHints;
 use crate::inputs::Inputs;
-use crate::readers::source_rows::SourceRows;
+use crate::readers::source_rows::{Counted, SourceRows};
 use crate::scope::Scope;
 
 /// The figures extracted from all described files.
@@ -52,7 +52,7 @@ pub(crate) struct Described {
     /// The data extracted from each usage of a described file, in usage order.
     pub extracts: Vec<Extract>,
     /// The usage, file and reading of each extract. The readings have no protocols yet.
-    pub readings: Vec<(usize, ReadFile, SourceRows)>,
+    pub readings: Counted,
 }
 
 impl Described {

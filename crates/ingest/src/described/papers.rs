@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, HashSet};
 
 use rustc_hash::FxHashMap;
 use saylau_i18n::message::msg;
-use saylau_manifest::{Constituencies, ContestSelector, ElectionFile, FILE, Layout, Settings};
+use saylau_manifest::{Constituencies, ElectionFile, FILE, Layout, Settings};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::nearest::did_you_mean;
 use saylau_tally::count::Account;
@@ -12,6 +12,7 @@ use saylau_tally::election::{BallotOption, Constituency, Role};
 use saylau_tally::text::{Id, Text};
 
 use super::Described;
+use super::rows::fixed_contest;
 use crate::inputs::Inputs;
 
 /// A row's contest: either the index of the source's fixed contest, or the interned name in the row.
@@ -35,10 +36,8 @@ pub(crate) fn fill_in_options(
     let mut named: FxHashMap<ContestKey, Vec<(usize, usize)>> = FxHashMap::default();
     for (extract_index, extract) in described.extracts.iter().enumerate() {
         for (place, choice) in extract.found.choices.iter().enumerate() {
-            let key = match &settings.sources[inputs.usages[extract.usage].source].contest {
-                ContestSelector::Fixed(only) => ContestKey::Position(*only),
-                ContestSelector::Columns(_) | ContestSelector::File => ContestKey::Text(choice.contest),
-            };
+            let source = &settings.sources[inputs.usages[extract.usage].source];
+            let key = fixed_contest(source).map_or(ContestKey::Text(choice.contest), ContestKey::Position);
             named.entry(key).or_default().push((extract_index, place));
         }
     }
@@ -79,7 +78,7 @@ pub(crate) fn fill_in_options(
         match contest_settings.constituencies {
             Constituencies::AsFound => {
                 contest_settings.constituencies = Constituencies::Listed;
-                *constituencies = papers.into_iter().map(|(id, options)| new_constituency(id, options)).collect();
+                *constituencies = papers.into_iter().map(new_constituency).collect();
             }
             Constituencies::Nation => {
                 for constituency in constituencies {
@@ -97,7 +96,7 @@ pub(crate) fn fill_in_options(
     Ok(())
 }
 
-fn new_constituency(id: Id, options: Vec<BallotOption>) -> Constituency {
+fn new_constituency((id, options): (Id, Vec<BallotOption>)) -> Constituency {
     Constituency {
         name: Text::same(id.as_str()),
         id,

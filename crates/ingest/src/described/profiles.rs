@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read;
 
-use saylau_manifest::{ContestSelector, Description, ElectionFile, Layout, Settings, SourceSettings};
+use saylau_manifest::{ContestSelector, Description, ElectionFile, Layout, SourceSettings};
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::folder::Bytes;
 use saylau_sources::input::InputPath;
@@ -11,10 +11,10 @@ use saylau_sources::opening::{self, OpenSettings};
 use saylau_sources::records::normalise_line_ends;
 use toml::Spanned;
 
-use super::columns;
 use super::interner::Interner;
-use super::rows::{self, Context};
+use super::rows::Context;
 use super::select::range;
+use super::{columns, shape};
 
 /// The number of bytes read to find a table's header.
 const HEADER_BYTES: u64 = 1 << 16;
@@ -51,8 +51,8 @@ fn matches_profile(
         let mut read = |wanted: &OpenSettings, limit: u64| {
             let bytes =
                 opened.entry((wanted.clone(), limit)).or_insert_with(|| read_prefix(&file_name, path, wanted, limit));
-            let head = bytes.as_ref()?.content.trim_ascii_start().first().copied();
-            Some((opening::is_workbook(bytes.as_ref()?.read_as.as_ref()), head == Some(b'<')))
+            let Bytes { content, read_as, .. } = bytes.as_ref()?;
+            Some((opening::is_workbook(read_as.as_ref()), content.trim_ascii_start().starts_with(b"<")))
         };
         // A workbook has no encoding or delimiter to try, and opening it is slow.
         let plain = OpenSettings { sheet: source.opening.sheet.clone(), ..OpenSettings::default() };
@@ -62,22 +62,13 @@ fn matches_profile(
         }
         let limit = if description.turned || description.each.is_some() { WHOLE_FILE_BYTES } else { HEADER_BYTES };
         read(&source.opening, limit)?;
-        has_columns(&file, &settings, source, description, opened.get(&(source.opening.clone(), limit))?.as_ref()?)?;
+        let bytes = opened.get(&(source.opening.clone(), limit))?.as_ref()?;
+        let given = Context { file: &file, settings: &settings, source, description };
+        let reshaped = shape::reshape(&given, bytes).ok()?;
+        let sheet = shape::open(&given, bytes, reshaped.as_ref()).ok()?;
+        columns::columns(&given, &sheet, &mut Interner::default()).ok()?;
     }
     Some(matching_sources().flat_map(named_columns).collect::<BTreeSet<_>>().len() >= MIN_NAMED_COLUMNS)
-}
-
-fn has_columns(
-    file: &ElectionFile,
-    settings: &Settings,
-    source: &SourceSettings,
-    description: &Description,
-    bytes: &Bytes,
-) -> Option<()> {
-    let given = Context { file, settings, source, description };
-    let reshaped = super::shape::reshape(bytes, source, description).ok()?;
-    let sheet = rows::open(&given, bytes, reshaped.as_ref()).ok()?;
-    columns::columns(&given, &sheet, &mut Interner::default()).ok().map(|_| ())
 }
 
 /// Reads complete lines from the start of a file, up to `limit` bytes. Returns `None` if the file cannot be opened.
@@ -87,7 +78,7 @@ fn read_prefix(name: &str, path: &InputPath, wanted: &OpenSettings, limit: u64) 
     opened.text.take(limit).read_to_end(&mut content).ok()?;
     normalise_line_ends(&mut content);
     // Drop the truncated last row.
-    if u64::try_from(content.len()).is_ok_and(|length| length == limit) {
+    if content.len() as u64 == limit {
         content.truncate(content.iter().rposition(|byte| *byte == b'\n')? + 1);
     }
     Some(Bytes { path: name.to_owned(), content, read_as: opened.read_as, ..Bytes::default() })

@@ -65,7 +65,7 @@ impl RowCache {
         let ([group], []) = (&columns.groups[..], &columns.sums[..]) else { return None };
         let ([votes], place) = (&group.votes[..], columns.place.last()) else { return None };
         let is_supported = group.choice.iter().chain(&columns.parts).chain([votes]).all(|column| *column > place)
-            && columns.used(&[]).iter().filter(|column| *column == votes).count() == 1
+            && columns.used().iter().filter(|column| *column == votes).count() == 1
             && !columns.empty.iter().any(|empty| empty.parse::<u64>().is_ok());
         is_supported.then(|| Self {
             delimiter,

@@ -9,15 +9,13 @@ use saylau_sources::error::Error;
 use saylau_sources::folder::Bytes;
 use saylau_sources::reason::Reason;
 use saylau_sources::reshaped::Reshaped;
-use saylau_sources::sheet::{Malformed, Row, RowPlace, Shape, Sheet, one_line, text};
+use saylau_sources::sheet::{Malformed, Row, RowPlace, Sheet, one_line, text};
 use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 use saylau_tally::text::Id;
 
 use super::code_cache::CodeCache;
-use super::columns::{
-    ChoiceColumns, DescribedColumns, PlaceColumns, SummedColumns, columns, first_column, non_vote_columns,
-};
+use super::columns::{ChoiceColumns, DescribedColumns, PlaceColumns, SummedColumns, columns, first_column};
 use super::interner::Interner;
 use super::packed::{Figure, PackedRows, PlaceKey};
 use super::row_cache::RowCache;
@@ -26,7 +24,7 @@ use super::shape;
 use super::shared_table::SharedTable;
 use super::strict::StrictRules;
 use crate::readers::selection::Selected;
-use crate::readers::source_rows::{CellPlace, SourceRows, malformed, not_a_number};
+use crate::readers::source_rows::{CellPlace, SourceRows, malformed, not_a_number, record_skipped};
 use crate::readers::unused::UnusedTracker;
 use crate::readers::versions::parse_version;
 
@@ -53,6 +51,7 @@ pub(super) struct RejectedRow {
 }
 
 /// The rows extracted from one described file for one source.
+#[derive(Default)]
 pub(crate) struct Extract {
     pub(super) usage: usize,
     pub(super) columns: PlaceColumns,
@@ -93,8 +92,10 @@ impl Extract {
     }
 }
 
-/// The maximum number of skipped rows whose line numbers are listed in a finding.
-const MAX_LISTED_LINES: usize = 10;
+/// Returns the index of the contest of all the source's rows, if it has a fixed one.
+pub(super) fn fixed_contest(source: &SourceSettings) -> Option<usize> {
+    if let ContestSelector::Fixed(contest) = source.contest { Some(contest) } else { None }
+}
 
 /// Maps a row of a reshaped table back to its location in the original file.
 fn place_in_file(reshaped: Option<&Reshaped>, location: RowPlace) -> RowPlace {
@@ -121,11 +122,9 @@ pub(super) struct TableReader<'a> {
     pub unused: UnusedTracker,
     row_cache: Option<RowCache>,
     pub reading: SourceRows,
-    pub found: PackedRows,
-    totals: PackedRows,
-    pub rejected: Vec<RejectedRow>,
-    pub unreadable: BTreeMap<RowPlace, Reason>,
-    pending: Vec<(RowPlace, PlaceKey, Figure, Reason)>,
+    pub extract: Extract,
+    /// The columns in which an empty cell has the value of the one above it.
+    pub merged: Vec<usize>,
     /// The place of the previous row. `figures` contains the figures of the last row that had any.
     pub previous: PlaceKey,
     pub figures: Vec<Figure>,
@@ -142,11 +141,11 @@ impl<'a> TableReader<'a> {
         reshaped: Option<&'a Reshaped>,
         texts: &'a mut Interner,
     ) -> Result<(Self, Sheet<'a>), Error> {
-        let sheet = open(given, bytes, reshaped)?;
+        let sheet = shape::open(given, bytes, reshaped)?;
         let mut table = Self::new(given, usage, &sheet, None, texts)?;
         table.row_cache.take_if(|_| reshaped.is_some());
-        let merged = merged_columns(given, &sheet)?;
-        Ok((Self { reshaped, ..table }, sheet.with_merged(merged)))
+        let sheet = sheet.with_merged(table.merged.clone());
+        Ok((Self { reshaped, ..table }, sheet))
     }
 
     /// Creates a reader for rows under the header of `sheet`.
@@ -162,7 +161,8 @@ impl<'a> TableReader<'a> {
         if let Some(strict) = strict {
             strict.add_columns(description, sheet, &mut columns, &mut mapping);
         }
-        let merged = merged_columns(given, sheet)?;
+        let merged = description.merged.iter().map(|name| first_column(sheet, name, given.file));
+        let merged: Vec<usize> = merged.collect::<Result<_, _>>()?;
         let is_plain = merged.is_empty()
             && description.lines.is_none()
             && source.rules.merged.is_empty()
@@ -171,13 +171,10 @@ impl<'a> TableReader<'a> {
         let (mapping, selected) = (Some(Arc::new(mapping)), is_filtered.then(Selected::default));
         Ok(Self {
             row_cache: RowCache::new(&columns, source.opening.delimiter).filter(|_| is_plain),
-            unused: UnusedTracker::new(sheet, &[columns.used(&merged), non_vote_columns(given, sheet)?].concat()),
+            unused: UnusedTracker::new(sheet, &[columns.used().as_slice(), &merged, &columns.not_votes].concat()),
             reading: SourceRows { usage, mapping, selected, ..SourceRows::default() },
-            found: PackedRows::default(),
-            totals: PackedRows::default(),
-            rejected: Vec::new(),
-            unreadable: BTreeMap::new(),
-            pending: Vec::new(),
+            extract: Extract::default(),
+            merged,
             previous: PlaceKey::default(),
             figures: Vec::new(),
             name: String::new(),
@@ -214,7 +211,7 @@ impl<'a> TableReader<'a> {
                     place_is_known = true;
                     if let (Some(known), [figure]) = (&mut self.row_cache, &mut self.figures[..]) {
                         known.read_cached_rows(sheet, location, figure, &mut self.unused, |location, figure| {
-                            self.found.push(in_file(location), place, &[figure]);
+                            self.extract.found.push(in_file(location), place, &[figure]);
                             record_selection(&mut self.reading.selected, true, 1);
                         });
                     }
@@ -225,7 +222,7 @@ impl<'a> TableReader<'a> {
                         (cell.place.line, cell.place.column) = (in_file(location).line, None);
                     }
                     let text = sheet.text(location);
-                    self.rejected.push(RejectedRow { location: in_file(location), cell, rejection, text });
+                    self.extract.rejected.push(RejectedRow { location: in_file(location), cell, rejection, text });
                 }
                 RowOutcome::Done => {}
             }
@@ -261,7 +258,7 @@ impl<'a> TableReader<'a> {
                 let location = table.place(index);
                 let known = known.as_mut().filter(|_| table.widths().index_at(index) == width);
                 if let Some((place, figure)) = known.as_ref().and_then(|known| known.lookup(index, &mut self.unused)) {
-                    self.found.push(location, place, &[figure]);
+                    self.extract.found.push(location, place, &[figure]);
                     record_selection(&mut self.reading.selected, true, 1);
                     continue;
                 }
@@ -308,7 +305,7 @@ impl<'a> TableReader<'a> {
         let place = place.unwrap_or_else(|| columns.place(row, self.previous, texts, name));
         self.previous = place;
         let known = !source.skips_other_contests
-            || matches!(source.contest, ContestSelector::Fixed(_))
+            || fixed_contest(source).is_some()
             || find_contest(settings, texts.text(place.contest)).is_some();
         let is_selected =
             (columns.keep.iter().all(|rule| matches_rule(rule, row, joins_lines)) && known) || row.malformed.is_some();
@@ -349,13 +346,13 @@ impl<'a> TableReader<'a> {
         }
         match result {
             Ok(()) if is_total => {
-                self.totals.push(location, place, figures);
+                self.extract.totals.push(location, place, figures);
                 self.skip(location)
             }
             Ok(()) => {
-                self.found.push(location, place, figures);
+                self.extract.found.push(location, place, figures);
                 for (figure, reason) in pending.into_iter().flatten() {
-                    self.pending.push((location, place, figure, reason));
+                    self.extract.pending.push((location, place, figure, reason));
                 }
                 if columns.groups.is_empty() {
                     assess_unused(self.given, texts, &mut self.unused, row, place, figures);
@@ -373,29 +370,18 @@ impl<'a> TableReader<'a> {
     }
 
     fn skip(&mut self, row: RowPlace) -> RowOutcome {
-        self.reading.skipped.rows += 1;
-        if self.reading.skipped.first.len() < MAX_LISTED_LINES {
-            self.reading.skipped.first.push(row.line);
-        }
+        record_skipped(&mut self.reading.skipped, row.line);
         RowOutcome::Done
     }
 
     /// Returns the reading, and the rows that are yet to be grouped by station.
     pub(super) fn finish(self, sheet: &Sheet) -> (SourceRows, Extract) {
-        let Self { columns, unused, mut reading, found, totals, rejected, unreadable, pending, .. } = self;
-        reading.rows = found.rows + (rejected.len() + reading.protocols.len()) as u64;
+        let Self { columns, unused, mut reading, extract, .. } = self;
+        reading.rows = extract.found.rows + (extract.rejected.len() + reading.protocols.len()) as u64;
         reading.unused = Some(unused.columns(sheet));
         let (usage, choice_column) = (reading.usage, columns.groups.first().map(|group| group.choice[0]));
-        (
-            reading,
-            Extract { usage, columns: columns.place, choice_column, found, totals, rejected, unreadable, pending },
-        )
+        (reading, Extract { usage, columns: columns.place, choice_column, ..extract })
     }
-}
-
-/// Returns the columns in which an empty cell has the value of the one above it.
-pub(super) fn merged_columns(given: &Context, sheet: &Sheet) -> Result<Vec<usize>, Error> {
-    given.description.merged.iter().map(|name| first_column(sheet, name, given.file)).collect()
 }
 
 /// Records whether the next `rows` belong to the source. Does nothing if the source has no row filter.
@@ -421,14 +407,6 @@ fn has_used_cells(row: &Row, used: usize) -> bool {
         }
 }
 
-/// Opens a file as a sheet with the described header, using its reshaped form if there is one.
-pub(super) fn open<'b>(given: &Context, bytes: &'b Bytes, reshaped: Option<&'b Reshaped>) -> Result<Sheet<'b>, Error> {
-    let Context { file, source, description, .. } = *given;
-    let table = reshaped.map_or(bytes, |reshaped| &reshaped.bytes);
-    let delimiter = if reshaped.is_some() { b',' } else { source.opening.delimiter };
-    shape::open(table, Shape { delimiter, header_rows: 0 }, source, description, file)
-}
-
 /// Feeds a station's row to the heuristic that detects unused columns which may contain votes.
 fn assess_unused(
     given: &Context,
@@ -438,10 +416,7 @@ fn assess_unused(
     place: PlaceKey,
     figures: &[Figure],
 ) {
-    let contest = match given.source.contest {
-        ContestSelector::Fixed(contest) => Some(contest),
-        ContestSelector::Columns(_) | ContestSelector::File => find_contest(given.settings, texts.text(place.contest)),
-    };
+    let contest = fixed_contest(given.source).or_else(|| find_contest(given.settings, texts.text(place.contest)));
     let constituency = Id::new(texts.text(place.constituency)).unwrap_or_else(|_| Id::nation());
     let (mut votes, mut accounts) = (0_u64, Vec::new());
     for figure in figures {
@@ -570,8 +545,9 @@ impl DescribedColumns {
         if filled == 0 || (is_account && filled < count) {
             return Ok(None);
         }
-        let out_of_range = || Reason::at(Code::VotesNotANumber, first.0).text("cell", sum.to_string());
-        u64::try_from(sum).map(Some).map_err(|_| out_of_range())
+        u64::try_from(sum)
+            .map(Some)
+            .map_err(|_| Reason::at(Code::VotesNotANumber, first.0).text("cell", sum.to_string()))
     }
 }
 

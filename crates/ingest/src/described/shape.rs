@@ -1,7 +1,7 @@
 //! Converts transposed tables, XML and tables with multi-row headers into plain tables.
 
 use saylau_i18n::message::msg;
-use saylau_manifest::{Description, ElectionFile, SourceSettings};
+use saylau_manifest::Description;
 use saylau_sources::column_name::numbered;
 use saylau_sources::elements::elements;
 use saylau_sources::error::{Error, ErrorKind};
@@ -10,11 +10,12 @@ use saylau_sources::reshaped::{Reshaped, stacked, turned};
 use saylau_sources::sheet::{Shape, Sheet, one_line, text};
 use saylau_sources::width::check_column_limits;
 
+use super::rows::Context;
+
 /// Converts XML, stacked tables or a transposed table into a plain table. Returns `None` if the file already is one.
 pub(super) fn reshape(
+    &Context { source, description, .. }: &Context,
     bytes: &Bytes,
-    source: &SourceSettings,
-    description: &Description,
 ) -> Result<Option<Reshaped>, Error> {
     let delimiter = source.opening.delimiter;
     match (&description.each, &description.tables) {
@@ -25,15 +26,11 @@ pub(super) fn reshape(
     }
 }
 
-/// Opens a table, building its column names from all rows of its header.
-pub(super) fn open<'b>(
-    bytes: &'b Bytes,
-    shape: Shape,
-    source: &SourceSettings,
-    description: &Description,
-    file: &ElectionFile,
-) -> Result<Sheet<'b>, Error> {
-    let open = || Sheet::open_with_rules(bytes, shape, &source.rules, file);
+/// Opens a file, or its reshaped form if there is one, building the column names from all rows of its header.
+pub(super) fn open<'b>(given: &Context, bytes: &'b Bytes, reshaped: Option<&'b Reshaped>) -> Result<Sheet<'b>, Error> {
+    let Context { file, source, description, .. } = *given;
+    let (table, delimiter) = reshaped.map_or((bytes, source.opening.delimiter), |reshaped| (&reshaped.bytes, b','));
+    let open = || Sheet::open_with_rules(table, Shape { delimiter, header_rows: 0 }, &source.rules, file);
     if description.header.last == 0 {
         return open();
     }
@@ -45,8 +42,7 @@ pub(super) fn open<'b>(
             break;
         }
     }
-    let width = headers.len();
-    Ok(open()?.with_headers(&headers, width))
+    Ok(open()?.with_headers(&headers, headers.len()))
 }
 
 /// Builds column names by joining the header rows with `/`. In all but the last row an empty cell inherits from its
@@ -65,8 +61,8 @@ fn build_headers(mut sheet: Sheet, description: &Description) -> Result<Vec<Stri
                 // With a wildcard, any column can become a choice, so limit the number of columns.
                 check_column_limits(path, row.cells.len(), row.place.end - row.place.start)?;
             }
-            let clean = |cell: &str| cell.trim_start_matches('\u{feff}').trim().to_owned();
-            rows.push(row.cells.iter().map(|cell| one_line(&clean(text(cell))).into_owned()).collect());
+            let clean = |cell: &[u8]| one_line(text(cell).trim_start_matches('\u{feff}').trim()).into_owned();
+            rows.push(row.cells.iter().map(clean).collect());
         }
     }
     let Some((last, above)) = rows.split_last_mut() else {

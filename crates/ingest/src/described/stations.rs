@@ -5,7 +5,7 @@ use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::{FxHashMap, FxHashSet};
-use saylau_manifest::{ContestSelector, Description, Layout, Purpose, Rank, SourceSettings, Version, VersionSource};
+use saylau_manifest::{Description, Layout, Purpose, Rank, SourceSettings, Version, VersionSource};
 use saylau_sources::folder::{Bytes, ReadFile};
 use saylau_sources::reason::Reason;
 use saylau_sources::sheet::{RowPlace, Sheet};
@@ -18,12 +18,12 @@ use saylau_tally::text::Id;
 
 use super::packed::{Figure, PlaceKey};
 use super::protocol::{ProtocolBuilder, ProtocolLine};
-use super::rows::{Extract, RejectedRow, Rejection};
+use super::rows::{Extract, RejectedRow, Rejection, fixed_contest};
 use super::{Interner, totals};
 use crate::assemble::{SourceGroup, StationEntry, Usage, place, set_aside, station_finding};
 use crate::corrections::UnreadableCell;
 use crate::inputs::Inputs;
-use crate::readers::source_rows::{CellPlace, Origin, Protocol, SetAsideRow, SourceRows};
+use crate::readers::source_rows::{CellPlace, Origin, Protocol, SetAsideRow, SourceRows, not_on_ballot};
 use crate::readers::versions::select_version;
 use crate::scope::{Located, PlaceCells, Scope};
 
@@ -43,10 +43,7 @@ pub(super) fn build(
         let source = &scope.settings.sources[source_index];
         let Layout::Described(description) = &source.layout else { continue };
         let (bytes, sheet) = (files[file].bytes.as_ref().filter(|_| description.is_strict()), OnceCell::new());
-        let fixed_contest = match source.contest {
-            ContestSelector::Fixed(contest) => Some(contest),
-            ContestSelector::Columns(_) | ContestSelector::File => None,
-        };
+        let fixed_contest = fixed_contest(source);
         let reader = UsageReader { scope, inputs, texts, source, description, figures, fixed_contest, bytes, sheet };
         let group = SourceGroup::new(scope, source_index);
         let contests = groups.entry(group).or_insert_with(|| vec![Vec::new(); scope.settings.contests.len()]);
@@ -119,7 +116,8 @@ impl UsageReader<'_> {
         }
         for (RejectedRow { location, cell, rejection, text }, run) in rejected.iter().zip(found.runs.len()..) {
             let Rejection { place, reason } = rejection;
-            reject(self, reading, cell.clone(), *location, *place, reason, Some(text.clone()));
+            let about = place.map_or_default(|place| self.subject(place));
+            reading.reject_at(self.scope, cell.clone(), *location, about, reason, Some(text.clone()));
             // Without a layout, the other rows of the station are rejected too.
             if let Some(place) = place.filter(|_| !self.description.is_strict())
                 && let Ok(contest) = self.contest(place)
@@ -171,9 +169,7 @@ impl UsageReader<'_> {
             return Ok(ProtocolLine::Option(option));
         }
         Err(match self.scope.option(located.contest, canonical) {
-            Some(option) => reason(Code::OptionNotOnBallot)
-                .option("option", option.clone())
-                .text("constituency", located.constituency.as_str()),
+            Some(option) => Reason { column: self.figures.choice_column, ..not_on_ballot(option, located) },
             None => reason(Code::OptionUnknown).text("option", spelling),
         })
     }
@@ -188,7 +184,12 @@ impl UsageReader<'_> {
             let place = Place { file: self.inputs.path(reading.usage).to_owned(), line: row.line, column: None };
             CellPlace { place, column: None, sheet_cell: None }
         };
-        reject(self, reading, location, row, Some(place), reason, None);
+        reading.reject_at(self.scope, location, row, self.subject(place), reason, None);
+    }
+
+    /// Returns the contest and the station's name of a place, as far as they are known.
+    fn subject(&self, place: PlaceKey) -> (Option<usize>, Option<&str>) {
+        (self.contest(place).ok(), Some(self.texts.text(place.station)).filter(|station| !station.is_empty()))
     }
 
     pub(super) fn format_location(&self, origin: Origin) -> String {
@@ -233,9 +234,7 @@ impl UsageReader<'_> {
                 .with("counted", saturate(total.counted));
             let contest = self.fixed_contest.or_else(|| self.scope.contest(self.texts.text(total.contest)));
             finding.contest = contest.map(|contest| self.scope.contest_id(contest).clone());
-            if self.scope.file.extra().settles_totals
-                && self.scope.settings.sources[self.inputs.usages[usage].source].purpose == Purpose::Count
-            {
+            if self.scope.file.extra().settles_totals && self.source.purpose == Purpose::Count {
                 reading
                     .pending_mismatches
                     .push(total.with_names(finding, |place, choice| self.figure_name(place, choice)));
@@ -322,7 +321,8 @@ impl StationAssembler<'_, '_> {
                 continue;
             }
             // In a long table, a choice with no votes often has no row, so this needs no warning.
-            let description = self.readers[runs[0].reader_index as usize].description;
+            let reader = &self.readers[runs[0].reader_index as usize];
+            let description = reader.description;
             if (description.choice.is_empty() || description.empty_is_zero) && !description.is_strict() {
                 self.builder
                     .options_without_figure()
@@ -338,7 +338,6 @@ impl StationAssembler<'_, '_> {
                 entries.push(StationEntry::from_protocol(origin, count));
             } else {
                 let extra_rows = self.builder.rows[1..].to_vec();
-                let reader = &self.readers[runs[0].reader_index as usize];
                 let version =
                     reader.figures.found.runs.get(runs[0].run).and_then(|run| reader.version(run.place.version));
                 let protocol = Protocol { origin, extra_rows, located, version, votes, accounts };
@@ -463,11 +462,13 @@ impl StationAssembler<'_, '_> {
         if id.is_none() {
             *id = reader.texts.id(place.station);
         }
-        if let (Some(station), Some(Located { contest, region, constituency, ballot, .. })) =
-            (id.clone(), self.location_cache.get(&key))
-        {
-            let (region, constituency) = (region.clone(), constituency.clone());
-            return Ok(Located { contest: *contest, station, region, constituency, ballot: *ballot });
+        if let (Some(station), Some(cached)) = (id.clone(), self.location_cache.get(&key)) {
+            return Ok(Located {
+                station,
+                region: cached.region.clone(),
+                constituency: cached.constituency.clone(),
+                ..*cached
+            });
         }
         let located = reader.locate(place)?;
         self.location_cache.insert(key, located.clone());
@@ -485,8 +486,7 @@ impl StationAssembler<'_, '_> {
 /// Returns the reason to reject a station's later row if its constituency or region differs from the first row's.
 fn location_conflict(first: &Located, later: &Located) -> Option<Reason> {
     let differs = |code, name, found: &Id, expected: &Id| {
-        let reason = Reason::new(code);
-        Some(reason.text(name, found.as_str()).text("register", expected.as_str()))
+        Some(Reason::new(code).text(name, found.as_str()).text("register", expected.as_str()))
     };
     if first.constituency != later.constituency {
         return differs(Code::ConstituencyDiffers, "constituency", &later.constituency, &first.constituency);
@@ -495,18 +495,4 @@ fn location_conflict(first: &Located, later: &Located) -> Option<Reason> {
         (Some(found), Some(expected)) if found != expected => differs(Code::RegionDiffers, "region", found, expected),
         _ => None,
     }
-}
-
-fn reject(
-    reader: &UsageReader,
-    reading: &mut SourceRows,
-    cell: CellPlace,
-    location: RowPlace,
-    place: Option<PlaceKey>,
-    reason: &Reason,
-    text: Option<String>,
-) {
-    let contest = place.and_then(|place| reader.contest(place).ok());
-    let station = place.map(|place| reader.texts.text(place.station)).filter(|station| !station.is_empty());
-    reading.reject_at(reader.scope, cell, location, (contest, station), reason, text);
 }

@@ -79,7 +79,7 @@ impl<'a> StrictRules<'a> {
         for names in [&description.choice, &description.votes, &description.parts, &source.not_votes] {
             resolve_columns(scope, sheet, names)?;
         }
-        let selection = Selection::new(scope, source, sheet, &mut SourceRows::default())?;
+        let selection = Selection::new(scope, source, sheet)?;
         Ok(Self { scope, locator, selection, options, accounts, has_pairs: source.has_pairs() })
     }
 
@@ -96,9 +96,7 @@ impl<'a> StrictRules<'a> {
         if self.has_pairs {
             add_pairs(mapping, sheet);
         } else {
-            for (contest, papers) in self.options.iter().enumerate() {
-                add_options(mapping, self.scope, sheet, contest, papers.as_deref().unwrap_or_default());
-            }
+            add_options(mapping, self.scope, sheet, &self.options);
         }
         for paper in self.options.iter().flatten().flatten() {
             columns.of_layout.extend(paper.on_paper.iter().chain(paper.off_paper.iter().map(|(column, _)| column)));
@@ -128,11 +126,7 @@ impl<'a> StrictRules<'a> {
         table.unused.observe(row);
         let contest = malformed(row).map_or_else(|| self.locator.contest(self.scope, row), Err);
         let contest = contest.map_err(|reason| Rejection { place: None, reason })?;
-        let outcome = match place {
-            Some(place) => Ok(Some(place)),
-            None => self.read_place(table, contest, row),
-        };
-        match outcome {
+        match place.map_or_else(|| self.read_place(table, contest, row), |place| Ok(Some(place))) {
             Ok(Some(place)) => Ok(read_figure(table, row, place)),
             Ok(None) => Ok(RowOutcome::Done),
             Err(reason) => {
@@ -188,7 +182,8 @@ impl<'a> StrictRules<'a> {
         place: impl Fn(Location, usize) -> Place,
     ) {
         let SourceRows { protocols, findings, selected: None, .. } = &mut table.reading else { return };
-        let is_complete = !protocols.is_empty() && table.rejected.is_empty() && table.columns.place.version.is_none();
+        let is_complete =
+            !protocols.is_empty() && table.extract.rejected.is_empty() && table.columns.place.version.is_none();
         let Some(contest) = self.locator.fixed_contest().filter(|_| is_complete) else { return };
         let Some([OptionColumns { on_paper, .. }]) = self.options[contest].as_deref() else { return };
         let mut totals = rows.filter_map(|(location, row)| {
@@ -213,7 +208,7 @@ impl<'a> StrictRules<'a> {
 
 /// Adds the figure of a row that names its choice.
 fn read_figure(table: &mut TableReader, row: &Row, place: PlaceKey) -> RowOutcome {
-    let TableReader { given, columns, texts, name, figures, found, unreadable, .. } = table;
+    let TableReader { given, columns, texts, name, figures, extract, .. } = table;
     let ChoiceColumns { choice, votes } = &columns.groups[0];
     let last = figures.pop().unwrap_or_default();
     let choice = intern_all_cells(row, choice, last.choice, texts, name);
@@ -222,11 +217,11 @@ fn read_figure(table: &mut TableReader, row: &Row, place: PlaceKey) -> RowOutcom
         && Account::from_name(given.description.meaning(texts.text(choice))).is_some();
     let empty = if is_empty_account { EmptyCell::Unreported } else { empty_votes(given.description) };
     let number = sum(row, votes, empty).unwrap_or_else(|reason| {
-        unreadable.insert(row.place, reason);
+        extract.unreadable.insert(row.place, reason);
         None
     });
     figures.push(Figure { choice, part, number: number.unwrap_or(0), repeats: false, is_unreported: number.is_none() });
-    found.push(row.place, place, figures);
+    extract.found.push(row.place, place, figures);
     RowOutcome::Counted(place)
 }
 

@@ -4,13 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_manifest::Description;
+use saylau_sources::sheet::RowPlace;
 use saylau_tally::correction::{Corrected, Correction};
 use saylau_tally::count::Account;
 use saylau_tally::finding::Finding;
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
-use super::packed::PlaceKey;
+use super::packed::{Figure, PlaceKey};
 use super::{Extract, Interner};
 
 /// A total that is not the sum of its rows.
@@ -95,6 +96,12 @@ pub(super) fn mismatches<'t>(
         return Vec::new();
     }
     let canonical = |choice: u32| description.meaning(texts.text(choice));
+    let entry = |place, row: RowPlace, figure: &Figure| Entry {
+        place,
+        choice: figure.choice,
+        line: row.line,
+        number: figure.number.into(),
+    };
     let mut rows: BTreeMap<(u32, u32), Vec<Entry>> = BTreeMap::new();
     let (mut repeated, mut constituencies) = (FxHashSet::default(), FxHashSet::default());
     extract.found.for_each_figure(|place, row, figure| {
@@ -103,12 +110,7 @@ pub(super) fn mismatches<'t>(
         }
         constituencies.insert(place.constituency);
         if !(is_nested && figure.repeats) || repeated.insert((place, figure.choice)) {
-            rows.entry((place.contest, figure.choice)).or_default().push(Entry {
-                place,
-                choice: figure.choice,
-                line: row.line,
-                number: figure.number.into(),
-            });
+            rows.entry((place.contest, figure.choice)).or_default().push(entry(place, row, figure));
         }
     });
     let mut stated: BTreeMap<(u32, u32, u32), Vec<Entry>> = BTreeMap::new();
@@ -116,12 +118,7 @@ pub(super) fn mismatches<'t>(
         // The constituency column may contain a label such as "Total" instead of a constituency.
         let constituency =
             if is_nested && !constituencies.contains(&place.constituency) { 0 } else { place.constituency };
-        stated.entry((place.contest, constituency, figure.choice)).or_default().push(Entry {
-            place,
-            choice: figure.choice,
-            line: row.line,
-            number: figure.number.into(),
-        });
+        stated.entry((place.contest, constituency, figure.choice)).or_default().push(entry(place, row, figure));
     });
 
     let mismatch = |((contest, constituency, choice), totals): ((u32, u32, u32), Vec<Entry>)| {

@@ -11,7 +11,7 @@ use saylau_sources::records::Record;
 use saylau_sources::sheet::{RowPlace, Shape, Sheet, text};
 
 use super::interner::Interner;
-use super::rows::{Context, Extract, RejectedRow, RowOutcome, TableReader, merged_columns};
+use super::rows::{Context, Extract, RejectedRow, RowOutcome, TableReader};
 use super::strict::StrictRules;
 use crate::readers::source_rows::{CellPlace, SourceRows};
 use crate::scope::Scope;
@@ -37,7 +37,7 @@ pub(super) fn read(
     let mut table = TableReader::new(given, usage, &names, Some(&rules), texts).map_err(relocate)?;
     let width = lines[0].1.len();
     let last = last.unwrap_or(usize::MAX).min(width - 1);
-    for merged in merged_columns(given, &names)? {
+    for &merged in &table.merged {
         if let Some((_, cells)) = lines.get_mut(merged) {
             *cells = with_merged_cells(cells, first, last);
         }
@@ -57,7 +57,7 @@ pub(super) fn read(
             let name = rejection.reason.column.map(|line| names.column_name(line));
             let cell = CellPlace { column: name, ..CellPlace::new(sheet, place, Some(column)) };
             let text = cells.iter().map(|cell| quote_if_needed(text(cell), b',')).collect::<Vec<_>>().join(",");
-            table.rejected.push(RejectedRow { location, cell, rejection, text });
+            table.extract.rejected.push(RejectedRow { location, cell, rejection, text });
         }
     }
     let others: Vec<_> =

@@ -23,7 +23,7 @@ use crate::grouped::{BallotFile, DraftHints, Grouped, cannot_count};
 use crate::inputs::{InputFile, Inputs};
 use crate::readers::ballot_rows::{GroupOutcome, GroupedRows};
 use crate::readers::selection::Selection;
-use crate::readers::source_rows::SourceRows;
+use crate::readers::source_rows::{Counted, SourceRows};
 use crate::readers::{choice, marks, plain};
 use crate::scope::{Locator, Scope};
 
@@ -46,7 +46,7 @@ pub(crate) fn count(
     handled: &BTreeSet<usize>,
     hints: DraftHints,
     options: &Options,
-) -> Result<Vec<(usize, ReadFile, SourceRows)>, Error> {
+) -> Result<Counted, Error> {
     let source = |usage: usize| &scope.settings.sources[inputs.usages[usage].source];
     let is_pending = |usage: usize| source(usage).layout.contains_ballots() && !handled.contains(&usage);
     let all: Vec<Range<usize>> =
@@ -62,7 +62,7 @@ pub(crate) fn count(
         let known = known.get(&(&file.path, &file.opening.sheet));
         let mut head = match known {
             Some((_, BallotFile { head, .. })) => with_content(head, head.content.clone()),
-            None => head(folder, file)?,
+            None => read_head(folder, file)?,
         };
         let Some((grouping, length)) = grouping(scope, uses.clone().map(source), &head)? else { return Ok(Vec::new()) };
         head.content = head.content[..length].to_vec();
@@ -81,12 +81,11 @@ pub(crate) fn count(
 }
 
 /// Reads the complete lines at the start of a file.
-fn head(folder: &Folder, file: &InputFile) -> Result<Bytes, Error> {
+fn read_head(folder: &Folder, file: &InputFile) -> Result<Bytes, Error> {
     let path = &file.path;
     let opened = folder.input(path)?.stream(path, &file.opening)?;
     let mut content = Vec::new();
-    let limit = u64::try_from(HEADER_BYTES).unwrap_or(u64::MAX);
-    opened.text.take(limit).read_to_end(&mut content).map_err(|error| explain(path, error))?;
+    opened.text.take(HEADER_BYTES as u64).read_to_end(&mut content).map_err(|error| explain(path, error))?;
     if content.len() == HEADER_BYTES {
         content.truncate(content.iter().rposition(|byte| *byte == b'\n').map_or(HEADER_BYTES, |index| index + 1));
     }
@@ -133,7 +132,7 @@ fn grouping<'s>(
         let within: Vec<usize> = source.ballots.within.iter().map(column).collect::<Result<_, _>>()?;
         needed.extend(chosen.into_iter().chain(within.iter().copied()));
         needed.extend(Locator::new(source, &sheet, scope.file)?.columns());
-        needed.extend(Selection::new(scope, source, &sheet, &mut SourceRows::default())?.columns());
+        needed.extend(Selection::new(scope, source, &sheet)?.columns());
         for rule in &source.rules.skip {
             let has_digit = |text: &String| text.contains(|letter: char| letter.is_ascii_digit());
             let is_word = matches!(&rule.fits, CellMatcher::Equals(texts) | CellMatcher::EqualsInOneLine(texts) if !texts.iter().any(has_digit));
@@ -189,8 +188,8 @@ struct Reader<'a> {
 type GroupReadings = (Vec<Group>, Vec<SourceRows>);
 
 impl Reader<'_> {
-    fn read(&self, used: &[GroupedFile]) -> Result<Vec<(usize, ReadFile, SourceRows)>, Error> {
-        let first: Vec<Result<GroupReadings, Error>> = used.par_iter().map(|file| self.read_file(file, &[])).collect();
+    fn read(&self, used: &[GroupedFile]) -> Result<Counted, Error> {
+        let first: Vec<_> = used.par_iter().map(|file| self.read_file(file, &[])).collect();
         let first: Vec<GroupReadings> = first.into_iter().collect::<Result<_, _>>()?;
         let picked = self.pick(&first)?;
         let mut all = Vec::new();
@@ -234,7 +233,7 @@ impl Reader<'_> {
             }
             Ok(reading)
         };
-        let readings: Vec<Result<SourceRows, Error>> = file.uses.clone().into_par_iter().map(read_usage).collect();
+        let readings: Vec<Result<_, Error>> = file.uses.clone().into_par_iter().map(read_usage).collect();
         let readings = readings.into_iter().collect::<Result<_, _>>()?;
         Ok((groups, readings))
     }

@@ -6,13 +6,17 @@
 use rustc_hash::FxHashMap;
 use saylau_sources::ballots::groups::Group;
 use saylau_tally::finding::Code;
+use saylau_tally::mapping::{Mapping, Meaning};
+use toml::Spanned;
 
 use crate::cvr::key_ids::KeyIds;
+use crate::readers::mapping;
 use crate::readers::plain::PlainRules;
 use crate::readers::selection::Selection;
-use crate::readers::source_rows::{IdentifiedBy, Mark, NumberedBallot, SourceRows, Tally, locate};
+use crate::readers::source_rows::{IdentifiedBy, Mark, NumberedBallot, SourceRows, Tally, malformed};
 use crate::scope::{Located, Locator, Scope};
 use saylau_manifest::SourceSettings;
+use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::Error;
 use saylau_sources::reason::Reason;
 use saylau_sources::sheet::{Row, Sheet};
@@ -45,55 +49,84 @@ impl GroupedRows {
     }
 }
 
-/// The columns that identify a ballot uniquely.
-pub(crate) struct Numbering {
+/// The columns that locate, select and number the ballots of a source.
+pub(crate) struct BallotColumns<'a> {
+    scope: &'a Scope<'a>,
+    source: &'a SourceSettings,
+    pub locator: Locator,
+    pub selection: Selection<'a>,
     /// The column of the ballot number.
-    pub ballot: Option<usize>,
-    /// The columns that scope the numbers: numbering restarts for each of their values.
-    within: Vec<usize>,
-    /// Whether ballots without a number are counted.
-    is_optional: bool,
-    /// The rules of the source, if it is plain.
-    pub plain: Option<PlainRules>,
+    pub number: Option<usize>,
 }
 
-impl Numbering {
+impl<'a> BallotColumns<'a> {
     pub(crate) fn new(
-        scope: &Scope,
-        source: &SourceSettings,
+        scope: &'a Scope<'a>,
+        source: &'a SourceSettings,
         sheet: &Sheet,
-        ballot: Option<usize>,
+        number: Option<&Spanned<ColumnName>>,
     ) -> Result<Self, Error> {
-        let within = source.ballots.within.iter().map(|name| sheet.column(name, scope.file));
         Ok(Self {
-            ballot,
-            is_optional: source.ballots.number_optional,
-            within: within.collect::<Result<_, _>>()?,
-            plain: None,
+            scope,
+            source,
+            locator: Locator::new(source, sheet, scope.file)?,
+            selection: Selection::new(scope, source, sheet)?,
+            number: number.map(|name| sheet.column(name, scope.file)).transpose()?,
         })
+    }
+
+    /// Resolves the columns that scope the numbers: numbering restarts for each of their values.
+    pub(crate) fn within(&self, sheet: &Sheet) -> Result<Vec<usize>, Error> {
+        self.source.ballots.within.iter().map(|name| sheet.column(name, self.scope.file)).collect()
+    }
+
+    /// Creates the source's mapping with these columns.
+    pub(crate) fn mapping(&self, sheet: &Sheet) -> Mapping {
+        let mut mapping = mapping::new(self.scope, self.source, sheet, &self.locator);
+        mapping::add_columns(&mut mapping, sheet, Meaning::Ballot, self.number);
+        Mapping { only: self.selection.conditions(sheet), ..mapping }
     }
 }
 
-/// Tallies every ballot row of a sheet into `reading`; `mark` interprets a row's vote.
+/// Appends a row's cells in `columns` to `key`, each ended by a byte that UTF-8 never uses.
+#[inline]
+pub(crate) fn extend_key(key: &mut Vec<u8>, row: &Row, columns: &[usize]) {
+    for &column in columns {
+        key.extend_from_slice(row.cell(column));
+        key.push(0xff);
+    }
+}
+
+/// Tallies every ballot row of a sheet into `reading`. `plain` has the rules of a plain source, and `mark` interprets a
+/// row's vote.
 pub(crate) fn read(
-    scope: &Scope,
-    locator: &Locator,
-    selection: &Selection,
-    numbering: &Numbering,
+    columns: &BallotColumns,
+    plain: Option<&PlainRules>,
     sheet: &mut Sheet,
     reading: &mut SourceRows,
     mark: impl Fn(&Row, &Located) -> Result<Mark, Reason>,
 ) -> Result<(), Error> {
-    let mut ballots = BallotCounter::new(scope, locator, numbering);
+    let mut ballots = BallotCounter {
+        columns,
+        plain,
+        within: columns.within(sheet)?,
+        stations: FxHashMap::default(),
+        places: columns.locator.columns(),
+        known: KeyIds::default(),
+        cells: Vec::new(),
+    };
+    columns.selection.track(reading);
     if let Some(mut groups) = reading.grouped_rows.take() {
-        ballots.read_groups(selection, sheet, &mut groups, reading, mark)?;
+        ballots.read_groups(sheet, &mut groups, reading, mark)?;
         reading.grouped_rows = Some(groups);
         return Ok(());
     }
     let mut rejected = Vec::new();
     while let Some(mut row) = sheet.next_row()? {
-        numbering.plain.iter().for_each(|plain| plain.ignore_unread_cells(&mut row));
-        if !selection.select(&row, reading) {
+        if let Some(plain) = plain {
+            plain.ignore_unread_cells(&mut row);
+        }
+        if !columns.selection.select(&row, reading) {
             continue;
         }
         match ballots.add_ballot(&row, 1, reading, &mark) {
@@ -102,21 +135,21 @@ pub(crate) fn read(
         }
     }
     for ballot in &mut reading.numbered {
-        ballot.column = sheet.line_and_column(ballot.origin.place, numbering.ballot).1;
+        ballot.column = sheet.line_and_column(ballot.origin.place, columns.number).1;
     }
     for (place, contest, station, reason) in rejected {
-        reading.reject(scope, sheet, place, (contest, station.as_deref()), &reason);
+        reading.reject(columns.scope, sheet, place, (contest, station.as_deref()), &reason);
     }
     Ok(())
 }
 
 /// An accumulator that tallies ballots by station.
 struct BallotCounter<'a> {
-    scope: &'a Scope<'a>,
-    locator: &'a Locator,
-    numbering: &'a Numbering,
-    stations: TallyIndex,
-    name: String,
+    columns: &'a BallotColumns<'a>,
+    plain: Option<&'a PlainRules>,
+    within: Vec<usize>,
+    /// The tallies of each contest and station name: one, unless the station serves several constituencies.
+    stations: FxHashMap<(usize, String), Vec<usize>>,
     /// The columns that locate a row: contest, station, region and constituency.
     places: Vec<usize>,
     /// The tally index for the location cells of each counted row, and a buffer for those cells.
@@ -127,27 +160,11 @@ struct BallotCounter<'a> {
 /// The reason that a ballot is rejected, with its contest and station if they could be determined.
 type Rejection = (Reason, Option<usize>, Option<String>);
 
-impl<'a> BallotCounter<'a> {
-    /// Creates a counter with no ballots.
-    fn new(scope: &'a Scope, locator: &'a Locator, numbering: &'a Numbering) -> Self {
-        let stations = TallyIndex::new(scope.settings.contests.len());
-        Self {
-            scope,
-            locator,
-            numbering,
-            stations,
-            name: String::new(),
-            places: locator.columns(),
-            known: KeyIds::default(),
-            cells: Vec::new(),
-        }
-    }
-
+impl BallotCounter<'_> {
     /// Tallies each row once per ballot in its group. Nothing is set aside here: rejected groups are read again row by
     /// row.
     fn read_groups(
         &mut self,
-        selection: &Selection,
         sheet: &mut Sheet,
         groups: &mut GroupedRows,
         reading: &mut SourceRows,
@@ -162,7 +179,7 @@ impl<'a> BallotCounter<'a> {
                 groups.outcomes[index] = GroupOutcome::NotCounted;
                 continue;
             }
-            let (weight, is_selected) = (groups.rows[index].1, selection.matches(&row));
+            let (weight, is_selected) = (groups.rows[index].1, self.columns.selection.matches(&row));
             if let Some(selected) = &mut reading.selected {
                 selected.add(is_selected, usize::try_from(weight).map_err(|_| Error::internal("too many rows"))?);
             }
@@ -190,34 +207,36 @@ impl<'a> BallotCounter<'a> {
         mark: impl Fn(&Row, &Located) -> Result<Mark, Reason>,
     ) -> Result<(usize, Mark), Rejection> {
         reading.rows += weight;
-        let read = |located: &Located| match (mark(row, located)?, self.numbering.ballot) {
-            (_, Some(column)) if row.cell(column).is_empty() && !self.numbering.is_optional => {
+        let read = |located: &Located| match (mark(row, located)?, self.columns.number) {
+            (_, Some(column)) if row.cell(column).is_empty() && !self.columns.source.ballots.number_optional => {
                 Err(Reason::at(Code::CellEmpty, column))
             }
             (mark, _) => Ok(mark),
         };
         self.cells.clear();
-        for column in &self.places {
-            self.cells.extend_from_slice(row.cell(*column));
-            self.cells.push(0xff);
-        }
+        extend_key(&mut self.cells, row, &self.places);
         let known = self.known.get(&self.cells).filter(|_| row.malformed.is_none());
         let known = known.and_then(|tally| Some((tally, read(&reading.tallies[tally].located).ok()?)));
         let (tally, mark) = if let Some(known) = known {
             known
         } else {
-            let mut contest = None;
-            self.name.clear();
-            let plain = self.numbering.plain.as_ref();
-            let (mark, located) = plain
-                .map_or(Ok(()), |plain| plain.check(row))
-                .and_then(|()| locate(self.scope, self.locator, row, &mut contest, &mut self.name))
-                .map_err(|reason| {
-                    plain.into_iter().fold(reason, |reason, plain| plain.explain(self.scope, contest, reason))
+            let (scope, mut contest, mut name) = (self.columns.scope, None, String::new());
+            let (mark, located) = self
+                .locate(row, &mut contest, &mut name)
+                .map_err(|reason| match self.plain {
+                    Some(plain) => plain.explain(scope, contest, reason),
+                    None => reason,
                 })
                 .and_then(|located| Ok((read(&located)?, located)))
-                .map_err(|reason| (reason, contest, (!self.name.is_empty()).then(|| self.name.clone())))?;
-            let tally = self.stations.tally(self.scope, located, &self.name, reading);
+                .map_err(|reason| (reason, contest, (!name.is_empty()).then(|| name.clone())))?;
+            let tallies = self.stations.entry((located.contest, name)).or_default();
+            let existing = tallies.iter().copied().find(|&index| reading.tallies[index].located == located);
+            let tally = existing.unwrap_or_else(|| {
+                tallies.push(reading.tallies.len());
+                let options = scope.ballot_paper(located.contest, located.ballot).len();
+                reading.tallies.push(Tally::new(located, options));
+                reading.tallies.len() - 1
+            });
             self.known.insert(&self.cells, tally);
             (tally, mark)
         };
@@ -225,9 +244,22 @@ impl<'a> BallotCounter<'a> {
         Ok((tally, mark))
     }
 
+    /// Resolves a row's contest, station, constituency and region. `contest` and `name` are updated as far as possible,
+    /// even on failure.
+    fn locate(&self, row: &Row, contest: &mut Option<usize>, name: &mut String) -> Result<Located, Reason> {
+        let BallotColumns { scope, locator, .. } = self.columns;
+        self.plain.map_or(Ok(()), |plain| plain.check(row))?;
+        if let Some(reason) = malformed(row) {
+            return Err(reason);
+        }
+        let contest = *contest.insert(locator.contest(scope, row)?);
+        locator.station_name(row, name)?;
+        locator.locate(scope, contest, name, row)
+    }
+
     /// Records a numbered ballot for the later check for duplicates.
     fn record_number(&self, row: &Row, tally: usize, mark: Mark, reading: &mut SourceRows) {
-        let Some(column) = self.numbering.ballot.filter(|column| !row.cell(*column).is_empty()) else { return };
+        let Some(column) = self.columns.number.filter(|column| !row.cell(*column).is_empty()) else { return };
         reading.numbered.push(NumberedBallot {
             number: row.cell(column).into(),
             identified_by: IdentifiedBy::Number,
@@ -241,38 +273,13 @@ impl<'a> BallotCounter<'a> {
         });
     }
 
-    /// Returns the key of a row's numbering scope: its `within` cells, each ended by a byte that UTF-8 never uses.
+    /// Returns the key of a row's numbering scope.
     fn within(&self, row: &Row) -> Box<[u8]> {
-        if let Some(plain) = &self.numbering.plain {
-            return plain.source.to_le_bytes().into();
+        let mut key = Vec::new();
+        match self.plain {
+            Some(plain) => key.extend(plain.source.to_le_bytes()),
+            None => extend_key(&mut key, row, &self.within),
         }
-        self.numbering.within.iter().flat_map(|column| row.cell(*column).iter().copied().chain([0xff])).collect()
-    }
-}
-
-/// An index from contest and station name to a reading's tallies.
-struct TallyIndex {
-    /// For each contest, the tallies of a station: one, unless it serves several constituencies.
-    index: Vec<FxHashMap<String, Vec<usize>>>,
-}
-
-impl TallyIndex {
-    fn new(contests: usize) -> Self {
-        Self { index: vec![FxHashMap::default(); contests] }
-    }
-
-    /// Returns the index of the station's tally in `reading`, creating the tally if necessary.
-    fn tally(&mut self, scope: &Scope, located: Located, name: &str, reading: &mut SourceRows) -> usize {
-        let tallies = match self.index[located.contest].get_mut(name) {
-            Some(tallies) => tallies,
-            None => self.index[located.contest].entry(name.to_owned()).or_default(),
-        };
-        let known = tallies.iter().copied().find(|&index| reading.tallies[index].located == located);
-        known.unwrap_or_else(|| {
-            tallies.push(reading.tallies.len());
-            let options = scope.ballot_paper(located.contest, located.ballot).len();
-            reading.tallies.push(Tally::new(located, options));
-            reading.tallies.len() - 1
-        })
+        key.into()
     }
 }

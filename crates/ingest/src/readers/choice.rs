@@ -4,14 +4,13 @@ use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 use saylau_tally::finding::Code;
-use saylau_tally::mapping::Mapping;
+use saylau_tally::mapping::{Mapping, Meaning};
 
-use crate::readers::ballot_rows::{self, Numbering};
+use crate::readers::ballot_rows::{self, BallotColumns};
 use crate::readers::mapping;
 use crate::readers::plain::PlainRules;
-use crate::readers::selection::Selection;
-use crate::readers::source_rows::{Mark, SourceRows};
-use crate::scope::{Located, Locator, Scope};
+use crate::readers::source_rows::{Mark, SourceRows, not_on_ballot};
+use crate::scope::{Located, Scope};
 use saylau_manifest::{Layout, MarkSpellings, SourceSettings};
 use saylau_sources::error::Error;
 use saylau_sources::reason::Reason;
@@ -27,20 +26,24 @@ pub(crate) fn read(
     let Layout::Choice { ballot, choice, choices, marks } = &source.layout else {
         return Err(Error::internal("expected a source with the choice layout"));
     };
-    let locator = Locator::new(source, sheet, scope.file)?;
-    let selection = Selection::new(scope, source, sheet, reading)?;
-    let ballot = ballot.as_ref().map(|name| sheet.column(name, scope.file)).transpose()?;
+    let columns = BallotColumns::new(scope, source, sheet, ballot.as_ref())?;
     let column = sheet.column(choice, scope.file)?;
-    let mapping = mapping::for_choice_layout(scope, source, sheet, (ballot, column), (choices, marks), &locator);
-    reading.mapping = Some(Arc::new(Mapping { only: selection.conditions(sheet), ..mapping }));
+    let mut mapping = Mapping { choices: mapping::spellings(choices), ..columns.mapping(sheet) };
+    mapping::add_columns(&mut mapping, sheet, Meaning::Choice, [column]);
+    // An option's spelling takes precedence over a word for a blank, invalid or overvoted ballot.
+    for (words, account) in [(&marks.blank, "blank"), (&marks.invalid, "invalid"), (&marks.overvoted, "overvoted")] {
+        for word in words {
+            mapping.choices.entry(word.clone()).or_insert_with(|| account.to_owned());
+        }
+    }
+    reading.mapping = Some(Arc::new(mapping));
     if !source.ballots.trim {
         sheet.keep_spaces();
     }
-    let mut numbering = Numbering::new(scope, source, sheet, ballot)?;
-    numbering.plain = PlainRules::new(scope, source, &locator, ballot.into_iter().chain([column]).collect());
+    let plain = PlainRules::new(scope, source, &columns.locator, columns.number.into_iter().chain([column]).collect());
     let spellings = choices.iter().map(|(spelling, id)| (spelling.as_str(), id.as_str())).collect();
     let reader = ChoiceParser { scope, column, spellings, marks, trim: source.ballots.trim };
-    ballot_rows::read(scope, &locator, &selection, &numbering, sheet, reading, |row, located| reader.mark(row, located))
+    ballot_rows::read(&columns, plain.as_ref(), sheet, reading, |row, located| reader.mark(row, located))
 }
 
 /// Interprets the choice column of a ballot.
@@ -86,9 +89,7 @@ impl ChoiceParser<'_> {
         if let Some(index) = self.scope.option_index(located.contest, located.ballot, name) {
             return Some(Ok(index));
         }
-        let reason = Reason::at(Code::OptionNotOnBallot, self.column)
-            .option("option", self.scope.option(located.contest, name)?.clone());
-        Some(Err(reason.text("constituency", located.constituency.as_str())))
+        Some(Err(not_on_ballot(self.scope.option(located.contest, name)?, located).in_column(self.column)))
     }
 
     /// Splits a cell at the separator into option indices. Returns `None` if it is not a list of options.

@@ -11,7 +11,7 @@ use saylau_tally::mapping::{self, Mapping, Meaning};
 
 use crate::readers::option_columns::{OptionColumns, paired_votes};
 use crate::scope::{Locator, Scope};
-use saylau_manifest::{Layout, MarkSpellings, Purpose, SourceSettings};
+use saylau_manifest::{Layout, Purpose, SourceSettings};
 use saylau_sources::sheet::Sheet;
 
 /// Creates a source's mapping with its layout and its contest, station, region and constituency columns.
@@ -44,21 +44,17 @@ pub(crate) fn add_columns(
     }
 }
 
-/// Records in `mapping` the column of every option on a contest's ballot papers.
+/// Records in `mapping` the column of every option. `contests` has the columns of each contest's ballot papers.
 pub(crate) fn add_options(
     mapping: &mut Mapping,
     scope: &Scope,
     sheet: &Sheet,
-    contest: usize,
-    papers: &[OptionColumns],
+    contests: &[Option<Vec<OptionColumns>>],
 ) {
-    for (ballot, paper) in papers.iter().enumerate() {
-        if paper.missing.is_some() {
-            continue;
-        }
-        for (option, &column) in scope.ballot_paper(contest, ballot).iter().zip(&paper.on_paper) {
-            if !mapping.options.contains_key(&option.id) {
-                mapping.options.insert(option.id.clone(), sheet.mapped(column));
+    for (contest, papers) in contests.iter().enumerate() {
+        for (ballot, paper) in papers.iter().flatten().enumerate().filter(|(_, paper)| paper.missing.is_none()) {
+            for (option, &column) in scope.ballot_paper(contest, ballot).iter().zip(&paper.on_paper) {
+                mapping.options.entry(option.id.clone()).or_insert_with(|| sheet.mapped(column));
             }
         }
     }
@@ -75,28 +71,6 @@ pub(crate) fn add_pairs(mapping: &mut Mapping, sheet: &Sheet) {
 pub(crate) fn spellings(choices: &BTreeMap<String, String>) -> BTreeMap<String, String> {
     let others = choices.iter().filter(|(spelling, meaning)| spelling != meaning);
     others.map(|(spelling, meaning)| (spelling.clone(), meaning.clone())).collect()
-}
-
-/// Builds the mapping for one-choice-per-row ballots. An option's spelling takes precedence over a word for a blank,
-/// invalid or overvoted ballot.
-pub(crate) fn for_choice_layout(
-    scope: &Scope,
-    source: &SourceSettings,
-    sheet: &Sheet,
-    (ballot, choice): (Option<usize>, usize),
-    (choices, marks): (&BTreeMap<String, String>, &MarkSpellings),
-    locator: &Locator,
-) -> Mapping {
-    let mut mapping = new(scope, source, sheet, locator);
-    add_columns(&mut mapping, sheet, Meaning::Ballot, ballot);
-    add_columns(&mut mapping, sheet, Meaning::Choice, [choice]);
-    mapping.choices = spellings(choices);
-    for (words, account) in [(&marks.blank, "blank"), (&marks.invalid, "invalid"), (&marks.overvoted, "overvoted")] {
-        for word in words {
-            mapping.choices.entry(word.clone()).or_insert_with(|| account.to_owned());
-        }
-    }
-    mapping
 }
 
 /// A thread-safe interner of mappings, so that one shared by thousands of files is stored once.
@@ -130,7 +104,7 @@ impl Mappings {
         if number == next {
             self.all.push(mapping);
         }
-        to_u64(number)
+        number as u64
     }
 
     /// Returns the mappings in order of first use by `sources`, and renumbers the sources' references to match.
@@ -141,16 +115,12 @@ impl Mappings {
                 continue;
             };
             *number = *new_indices[mapping].get_or_insert_with(|| {
-                order.push(mapping);
-                to_u64(order.len() - 1)
+                order.push(Mapping::clone(&self.all[mapping]));
+                order.len() as u64 - 1
             });
         }
-        order.into_iter().map(|mapping| Mapping::clone(&self.all[mapping])).collect()
+        order
     }
-}
-
-fn to_u64(number: usize) -> u64 {
-    u64::try_from(number).unwrap_or(u64::MAX)
 }
 
 #[cfg(test)]

@@ -4,9 +4,11 @@ use std::collections::BTreeMap;
 
 use saylau_i18n::message::{Message, msg};
 use saylau_tally::count::Account;
+use saylau_tally::election::BallotOption;
 use saylau_tally::finding::Code;
 use saylau_tally::text::Id;
 
+use crate::readers::source_rows::not_on_ballot;
 use crate::scope::{Located, Locator, Scope};
 use saylau_manifest::{ColumnsByOption, FILE, SourceSettings};
 use saylau_sources::error::{Error, ErrorKind};
@@ -36,8 +38,7 @@ impl OptionColumns {
         }
         for (column, option) in &self.off_paper {
             if has_votes(*column)? {
-                let reason = Reason::at(Code::OptionNotOnBallot, *column).option("option", option.clone());
-                return Err(reason.text("constituency", located.constituency.as_str()));
+                return Err(not_on_ballot(option, located).in_column(*column));
             }
         }
         Ok(())
@@ -84,8 +85,7 @@ pub(crate) fn option_columns(
     for contest in 0..scope.settings.contests.len() {
         let is_relevant = locator.fixed_contest().is_none_or(|only| only == contest);
         let mut columns = BTreeMap::new();
-        let all_options = (0..scope.ballot_paper_count(contest)).flat_map(|ballot| scope.ballot_paper(contest, ballot));
-        for option in all_options.filter(|_| is_relevant) {
+        for option in all_options(scope, contest).filter(|_| is_relevant) {
             if columns.contains_key(&option.id) {
                 continue;
             }
@@ -108,26 +108,28 @@ pub(crate) fn option_columns(
         Some((contest, option)) if contests.iter().all(Option::is_none) => {
             let message =
                 msg!("option-column-missing", file = sheet.path(), option, contest = scope.contest_id(contest));
-            let error = Error::new(ErrorKind::ColumnMissing, FILE, message);
             let matches_by_header = options.is_none() && sheet.has_header();
             let span = match scope.settings.contests[contest].option_spans.get(option.as_str()) {
                 Some(span) if matches_by_header => span.clone(),
                 _ => source.columns_span.clone(),
             };
-            let error = error.spot(scope.file.spot(span));
-            let way_out = msg!("hint-list-option-columns");
-            Err(if matches_by_header {
-                error.help(msg!(
+            let mut help = msg!("hint-list-option-columns");
+            if matches_by_header {
+                help = msg!(
                     "joined-by-semicolon",
                     first = header_suggestion(scope, contest, option, sheet),
-                    second = way_out
-                ))
-            } else {
-                error.help(way_out)
-            })
+                    second = help
+                );
+            }
+            Err(Error::new(ErrorKind::ColumnMissing, FILE, message).spot(scope.file.spot(span)).help(help))
         }
         _ => Ok(contests),
     }
+}
+
+/// Returns the options on all of a contest's ballot papers, with repetitions.
+pub(crate) fn all_options<'a>(scope: &Scope<'a>, contest: usize) -> impl Iterator<Item = &'a BallotOption> {
+    (0..scope.ballot_paper_count(contest)).flat_map(move |ballot| scope.ballot_paper(contest, ballot))
 }
 
 /// Returns the columns `votes_N` of a `results.csv` with pairs of columns.
@@ -149,14 +151,14 @@ fn columns_per_paper(scope: &Scope, contest: usize, columns: &BTreeMap<&Id, usiz
     (0..scope.ballot_paper_count(contest))
         .map(|ballot| {
             let options = scope.ballot_paper(contest, ballot);
-            let on_paper: Vec<usize> = options.iter().filter_map(|option| columns.get(&option.id).copied()).collect();
             let off_paper = columns.iter().filter(|(id, _)| scope.option_index(contest, ballot, id.as_str()).is_none());
-            let missing = options.iter().find(|option| !columns.contains_key(&option.id));
-            let missing = missing.map(|option| option.id.clone());
             OptionColumns {
-                on_paper,
+                on_paper: options.iter().filter_map(|option| columns.get(&option.id).copied()).collect(),
                 off_paper: off_paper.map(|(id, column)| (*column, (*id).clone())).collect(),
-                missing,
+                missing: options
+                    .iter()
+                    .find(|option| !columns.contains_key(&option.id))
+                    .map(|option| option.id.clone()),
             }
         })
         .collect()

@@ -46,7 +46,8 @@ pub(crate) fn read(
     }
     let (accounts, width) = (figures::account_columns(scope, None, sheet)?, sheet.headers().len());
     let reader = Reader { scope, part, accounts, width, papers };
-    let selection = Selection::new(scope, source, sheet, reading)?;
+    let selection = Selection::new(scope, source, sheet)?;
+    selection.track(reading);
     reading.mapping = Some(Arc::new(Mapping { only: selection.conditions(sheet), ..reader.mapping(source, sheet)? }));
     while let Some(row) = sheet.next_row()? {
         if !selection.matches(&row) {

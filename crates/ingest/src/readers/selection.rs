@@ -52,13 +52,8 @@ pub(crate) struct Selection<'a> {
 }
 
 impl<'a> Selection<'a> {
-    /// Resolves the filter's columns in a sheet, and makes `reading` track which rows are selected.
-    pub(crate) fn new(
-        scope: &'a Scope<'a>,
-        source: &'a SourceSettings,
-        sheet: &Sheet,
-        reading: &mut SourceRows,
-    ) -> Result<Self, Error> {
+    /// Resolves the filter's columns in a sheet.
+    pub(crate) fn new(scope: &'a Scope<'a>, source: &'a SourceSettings, sheet: &Sheet) -> Result<Self, Error> {
         let mut columns = Vec::new();
         for (name, values) in &source.only {
             let header = name.get_ref();
@@ -72,14 +67,18 @@ impl<'a> Selection<'a> {
             columns.push((column, values.iter().map(|value| value.get_ref().as_str()).collect()));
         }
         let locator = source.skips_other_contests.then(|| Locator::new(source, sheet, scope.file)).transpose()?;
-        if !columns.is_empty() || locator.is_some() {
-            reading.selected.get_or_insert_default();
-        }
         Ok(Self {
             columns,
             contests: locator.map(|locator| (scope, locator)),
             joins_lines: scope.file.extra().flags.joins_lines,
         })
+    }
+
+    /// Makes `reading` track which rows are selected, unless all are.
+    pub(crate) fn track(&self, reading: &mut SourceRows) {
+        if !self.columns.is_empty() || self.contests.is_some() {
+            reading.selected.get_or_insert_default();
+        }
     }
 
     /// Returns `true` if a row belongs to the source. A malformed row belongs to every source, since its cells cannot
@@ -108,7 +107,7 @@ impl<'a> Selection<'a> {
     pub(crate) fn conditions(&self, sheet: &Sheet) -> Vec<Condition> {
         let condition = |(column, values): &(usize, BTreeSet<&str>)| Condition {
             column: sheet.mapped(*column),
-            values: values.iter().map(|value| (*value).to_owned()).collect(),
+            values: values.iter().map(ToString::to_string).collect(),
         };
         self.columns.iter().map(condition).collect()
     }
@@ -139,7 +138,7 @@ pub(crate) fn findings(inputs: &Inputs, readings: &[SourceRows]) -> Vec<Finding>
         let Some(rows) = selections.collect::<Option<Vec<_>>>().and_then(|lengths| lengths.into_iter().max()) else {
             continue;
         };
-        let unselected = u64::try_from(rows).unwrap_or(u64::MAX) - rows_read(&uses);
+        let unselected = rows as u64 - rows_read(&uses);
         if unselected > 0 {
             let place = Place { file: file.path.clone(), line: 1, column: None };
             findings.push(Finding::new(Code::RowsOfNoSource, Severity::Note).at(place).with("rows", unselected));

@@ -17,12 +17,19 @@ use crate::described::{Extract, Interner};
 use crate::readers::ballot_rows::GroupedRows;
 use crate::readers::selection::Selected;
 use crate::readers::unused::UnusedColumns;
-use crate::scope::{Located, Locator, Scope};
+use crate::scope::{Located, Scope};
 use saylau_manifest::Version;
+use saylau_sources::folder::ReadFile;
 use saylau_sources::form::Keep;
 use saylau_sources::reason::Reason;
 use saylau_sources::row_rules::Numbers;
 use saylau_sources::sheet::{Row, RowPlace, Sheet, Skipped, text};
+
+/// The maximum number of skipped rows whose line numbers are listed in a finding.
+const MAX_LISTED_LINES: usize = 10;
+
+/// The (usage, file, rows) of each usage that was counted.
+pub(crate) type Counted = Vec<(usize, ReadFile, SourceRows)>;
 
 /// Identifies a row within one usage of a file. Sorts by file, source and line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -122,9 +129,9 @@ impl Mark {
 
     /// Classifies marked option indices as blank, valid votes or overvoted, given the votes allowed per voter.
     pub(crate) fn from_marks(indices: &[usize], votes_each: u64) -> Self {
-        match u64::try_from(indices.len()) {
-            Ok(0) => Self::Blank,
-            Ok(marks) if marks <= votes_each => Self::from_votes(indices),
+        match indices.len() as u64 {
+            0 => Self::Blank,
+            marks if marks <= votes_each => Self::from_votes(indices),
             _ => Self::Overvoted,
         }
     }
@@ -291,13 +298,20 @@ impl SourceRows {
         scope: &Scope,
         cell: CellPlace,
         place: RowPlace,
-        about: (Option<usize>, Option<&str>),
+        (contest, station): (Option<usize>, Option<&str>),
         reason: &Reason,
         row: Option<String>,
     ) {
-        let (contest, station) = about;
         let station = station.and_then(|name| Id::new(name).ok());
-        self.findings.push(rejection_finding(scope, cell, (contest, station.as_ref()), reason));
+        let mut finding = Finding::new(reason.code, Severity::Blocking).at(cell.place);
+        finding.contest = contest.map(|contest| scope.contest_id(contest).clone());
+        finding.station.clone_from(&station);
+        let names_column = matches!(reason.code, Code::CellEmpty | Code::NameUnusable) && reason.values.is_empty();
+        for (name, text) in [("sheet_cell", cell.sheet_cell), ("column", cell.column.filter(|_| names_column))] {
+            finding.values.extend(text.map(|text| (name.to_owned(), Value::Text(text))));
+        }
+        finding.values.extend(reason.values.iter().map(|(name, value)| ((*name).to_owned(), value.clone())));
+        self.findings.push(finding);
         self.aside.push(SetAsideRow { origin: self.origin(place), code: reason.code, about: (contest, station), row });
     }
 
@@ -307,28 +321,19 @@ impl SourceRows {
     }
 }
 
-/// Builds the blocking finding for a row that is set aside.
-fn rejection_finding(
-    scope: &Scope,
-    cell_place: CellPlace,
-    about: (Option<usize>, Option<&Id>),
-    reason: &Reason,
-) -> Finding {
-    let mut finding = Finding::new(reason.code, Severity::Blocking).at(cell_place.place);
-    finding.contest = about.0.map(|contest| scope.contest_id(contest).clone());
-    finding.station = about.1.cloned();
-    if let Some(cell) = cell_place.sheet_cell {
-        finding = finding.with("sheet_cell", Value::Text(cell));
+/// Counts a skipped row, and lists its line if it is among the first.
+pub(crate) fn record_skipped(skipped: &mut Skipped, line: u64) {
+    skipped.rows += 1;
+    if skipped.first.len() < MAX_LISTED_LINES {
+        skipped.first.push(line);
     }
-    for (name, value) in &reason.values {
-        finding.values.insert((*name).to_owned(), value.clone());
-    }
-    if let (true, Some(column)) =
-        (matches!(reason.code, Code::CellEmpty | Code::NameUnusable) && reason.values.is_empty(), cell_place.column)
-    {
-        finding = finding.with("column", Value::Text(column));
-    }
-    finding
+}
+
+/// Returns the reason to reject a vote for an option that is only on other constituencies' ballot papers.
+pub(crate) fn not_on_ballot(option: &Id, located: &Located) -> Reason {
+    Reason::new(Code::OptionNotOnBallot)
+        .option("option", option.clone())
+        .text("constituency", located.constituency.as_str())
 }
 
 /// Returns the reason to reject a row whose cell is not a valid count: it uses another number format, is too large, or
@@ -353,22 +358,4 @@ pub(crate) fn is_placeholder(has_votes: bool, accounts: &[(Account, u64)]) -> bo
 pub(crate) fn malformed(row: &Row) -> Option<Reason> {
     let (code, values) = row.malformed?.finding();
     Some(Reason { code, column: None, values })
-}
-
-/// Resolves a row's contest, station, constituency and region. `contest` and `name` are updated as far as possible,
-/// even on failure.
-pub(crate) fn locate(
-    scope: &Scope,
-    locator: &Locator,
-    row: &Row,
-    contest: &mut Option<usize>,
-    name: &mut String,
-) -> Result<Located, Reason> {
-    if let Some(reason) = malformed(row) {
-        return Err(reason);
-    }
-    let contest_index = locator.contest(scope, row)?;
-    *contest = Some(contest_index);
-    locator.station_name(row, name)?;
-    locator.locate(scope, contest_index, name, row)
 }

@@ -8,7 +8,7 @@ use saylau_sources::input::InputPath;
 use saylau_tally::finding::ReadAs;
 
 use saylau_sources::folder::ReadFile;
-use saylau_sources::opening::{OpenSettings, Stamp};
+use saylau_sources::opening::{Digest, OpenSettings, Stamp};
 
 use crate::grouped::Digests;
 
@@ -20,6 +20,11 @@ pub(crate) fn plain(path: &InputPath) -> Content {
     }
     let path = path.clone();
     Content::Open(Arc::new(move || Ok(path.open()?)))
+}
+
+/// Describes a file that was read to its end and whose bytes are not kept.
+pub(crate) fn read_file(Digest { sha256, length }: Digest, read_as: Option<ReadAs>) -> ReadFile {
+    ReadFile { sha256, length, read_as, bytes: None }
 }
 
 /// Collects the digest and encoding of a file that is decompressed or decoded while the scanner reads it.
@@ -54,7 +59,6 @@ impl Unpacked {
     pub(crate) fn file(&self) -> Option<ReadFile> {
         let found = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let (stamp, read_as) = found.as_ref()?;
-        let digest = stamp.take()?;
-        Some(ReadFile { sha256: digest.sha256, length: digest.length, read_as: read_as.clone(), bytes: None })
+        Some(read_file(stamp.take()?, read_as.clone()))
     }
 }

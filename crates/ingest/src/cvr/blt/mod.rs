@@ -17,7 +17,7 @@ use saylau_sources::sheet::{RowPlace, Shape, Sheet};
 use self::tokens::{Token, Tokens};
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Vote, folded};
 use super::header_only_file;
-use super::lists::DEFAULT_CONTEST;
+use super::lists::{DEFAULT_CONTEST, is_number};
 
 /// The most ballots accepted in one file: more than any election has, and few enough that sums cannot overflow.
 const MAX_BALLOTS: u64 = 1 << 44;
@@ -53,10 +53,6 @@ struct Body<'a> {
     entries: Vec<BallotEntry<'a>>,
     /// The `0` that ends the ballots.
     end: Token<'a>,
-}
-
-fn is_number(word: &str) -> bool {
-    !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit())
 }
 
 fn is_option(word: &Token) -> bool {
@@ -97,24 +93,25 @@ pub(crate) fn read(path: &str, bytes: &[u8], take: &mut dyn Take) -> Result<(), 
     let text = std::str::from_utf8(bytes).map_err(|_| {
         Error::new(ErrorKind::Syntax, path, msg!("blt-names-not-utf8")).help(msg!("hint-specify-encoding"))
     })?;
-    let wrong = |(token, what, help): SyntaxError| {
+    let to_error = |(token, what, help): SyntaxError| {
         let spot = Spot::in_text(text, token.start..token.start + token.text.len());
         Error::new(ErrorKind::Syntax, path, what).spot(spot).help(help)
     };
     let mut tokens = Tokens::new(text);
     let sizes =
         parse_sizes(&mut tokens).ok_or_else(|| Error::internal("a file is not the one it was recognised as"))?;
-    let body = Body::parse(sizes, &mut tokens).map_err(wrong)?;
-    let mut contest = body.parse_contest(tokens, take).map_err(wrong)?;
-    let numbers = body.apply_options(&mut contest, take).map_err(wrong)?;
-    let ids_have_counts = !take.flags().validates_blt || body.ids_have_counts(&numbers).map_err(wrong)?;
+    let body = Body::parse(sizes, &mut tokens).map_err(to_error)?;
+    let mut contest = body.parse_contest(tokens, take).map_err(to_error)?;
+    let numbers = body.apply_options(&mut contest, take).map_err(to_error)?;
+    let ids_have_counts = !take.flags().validates_blt || body.ids_have_counts(&numbers).map_err(to_error)?;
     let has_ids = body.entries.iter().any(|entry| entry.id.is_some());
     let (contests, header) = ([contest], header_only_file(path, &["id"]));
     let sheet = Sheet::open(&header, Shape { delimiter: b',', header_rows: 1 })?;
     take.begin(&sheet, if has_ids { &[0] } else { &[] })?;
     let mut left = MAX_BALLOTS;
     for (entry, number) in body.entries.iter().zip(1_u64..) {
-        let (times, marks) = numbers.parse_entry(entry, entry.id.is_none() || ids_have_counts, left).map_err(wrong)?;
+        let (times, marks) =
+            numbers.parse_entry(entry, entry.id.is_none() || ids_have_counts, left).map_err(to_error)?;
         left = left.saturating_sub(times);
         // If other ballots have ids, one without an id is identified by its sequence number.
         let id = has_ids.then(|| entry.id.map_or_else(|| format!("#{number}"), str::to_owned));
@@ -155,11 +152,9 @@ impl<'a> Body<'a> {
         if let Some(first) =
             broken.first().filter(|_| 2 * broken.len() <= entries.len() || (end.is_none() && entries.len() == 1))
         {
-            let help = msg!("hint-blt-ballot-line");
-            return Err((*first, msg!("blt-line-unterminated"), help));
+            return Err((*first, msg!("blt-line-unterminated"), msg!("hint-blt-ballot-line")));
         }
-        let help = || msg!("hint-blt-truncated");
-        let end = end.ok_or_else(|| (last, msg!("blt-end-missing"), help()))?;
+        let end = end.ok_or_else(|| (last, msg!("blt-end-missing"), msg!("hint-blt-truncated")))?;
         Ok(Self { candidates, seats, options, entries, end })
     }
 
@@ -172,8 +167,7 @@ impl<'a> Body<'a> {
             matches!(words[..], [first, .., "0"] if is_number(first) || first.starts_with('('))
         };
         if let Some(line) = lines.iter().find(is_ballot).filter(|_| take.flags().validates_blt) {
-            let help = msg!("hint-blt-early-end");
-            return Err((*line, msg!("blt-ballots-after-end"), help));
+            return Err((*line, msg!("blt-ballots-after-end"), msg!("hint-blt-early-end")));
         }
         let help = || msg!("hint-blt-names");
         let lines: Vec<&str> = lines.iter().map(|line| line.text).collect();
@@ -183,8 +177,7 @@ impl<'a> Body<'a> {
         };
         let own: BTreeSet<&String> = names.iter().take(candidates).filter(|name| !name.is_empty()).collect();
         if own.len() < candidates || candidates == 0 {
-            let what = msg!("blt-name-count", candidates);
-            return Err((self.end, what, help()));
+            return Err((self.end, msg!("blt-name-count", candidates), help()));
         }
         match &names[candidates - 1..] {
             [last] => take.doubt(msg!("blt-title-missing", last)),
@@ -196,7 +189,7 @@ impl<'a> Body<'a> {
         let title = names.get(candidates).filter(|title| !title.is_empty()).map_or(DEFAULT_CONTEST, String::as_str);
         let choices = names[..candidates].iter().map(|name| Choice::named(name)).collect();
         let seats = Some(self.seats).filter(|seats| *seats > 0);
-        Ok(Contest { name: title.to_owned(), id: title.to_owned(), ranked: true, choices, seats, ..Contest::default() })
+        Ok(Contest { ranked: true, choices, seats, ..Contest::named(title) })
     }
 
     /// Applies the file's options (withdrawn and undeclared candidates) to `contest`, and returns the lookup for
@@ -216,9 +209,9 @@ impl<'a> Body<'a> {
             match words.next().unwrap_or_default() {
                 "nick" => numbers.nicknames = words.collect(),
                 "withdrawn" => {
-                    contest.withdrawn.extend(
-                        words.map(|word| numbers.candidate_index(word, option)).collect::<Result<Vec<_>, _>>()?,
-                    );
+                    for word in words {
+                        contest.withdrawn.push(numbers.candidate_index(word, option)?);
+                    }
                 }
                 "undeclared" => {
                     for word in words {
@@ -229,8 +222,7 @@ impl<'a> Body<'a> {
                     take.doubt(msg!("blt-option-ignored", option = folded(option.text)));
                 }
                 _ => {
-                    let help = msg!("hint-blt-options");
-                    return Err((option, msg!("blt-option-unknown"), help));
+                    return Err((option, msg!("blt-option-unknown"), msg!("hint-blt-options")));
                 }
             }
         }
@@ -281,10 +273,8 @@ impl CandidateLookup<'_> {
             let word = words.next().unwrap_or(entry.first);
             let whole = word.text.split_once('.').filter(|(_, rest)| rest.bytes().all(|digit| digit == b'0'));
             let number = whole.map_or(word.text, |(whole, _)| whole).parse().ok().filter(|times| *times <= most);
-            times = number.ok_or_else(|| {
-                let help = msg!("hint-blt-whole-weight");
-                (word, msg!("blt-invalid-weight", times = word.text), help)
-            })?;
+            times = number
+                .ok_or_else(|| (word, msg!("blt-invalid-weight", times = word.text), msg!("hint-blt-whole-weight")))?;
         }
         let mut marks = Marks::default();
         for (rank, word) in (1..).zip(words).filter(|(_, word)| word.text != "-") {
@@ -300,9 +290,8 @@ impl CandidateLookup<'_> {
         let candidates = self.candidates;
         let place = self.nicknames.iter().position(|nickname| *nickname == number);
         let place = place.or_else(|| number.parse::<usize>().ok()?.checked_sub(1));
-        place.filter(|place| *place < candidates).ok_or_else(|| {
-            let help = msg!("hint-blt-candidate-range", candidates);
-            (token, msg!("blt-candidate-unknown", number), help)
-        })
+        place
+            .filter(|place| *place < candidates)
+            .ok_or_else(|| (token, msg!("blt-candidate-unknown", number), msg!("hint-blt-candidate-range", candidates)))
     }
 }

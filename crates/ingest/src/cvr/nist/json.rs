@@ -6,10 +6,10 @@ use std::io::Read;
 use serde::Deserializer;
 use serde::de::{DeserializeSeed, Error as _, IgnoredAny, MapAccess, Visitor};
 
-use super::super::export::Failure;
-use super::super::json::{ForEach, Scalar, failure};
 use super::model::{Definitions, Election, Named, Record};
 use super::survey::Survey;
+use crate::cvr::export::Failure;
+use crate::cvr::json::{ForEach, Scalar, failure};
 
 /// Parses a JSON report's definitions (contests, candidates, units) and feeds each record to `survey`.
 pub(super) fn read_definitions(reader: impl Read, survey: &mut Survey) -> Result<Definitions, Failure> {
@@ -49,15 +49,19 @@ impl<'de> Visitor<'de> for ReportVisitor<'_> {
                 "Election" => {
                     map.next_value::<Vec<Election>>()?.into_iter().for_each(|one| definitions.add_election(one));
                 }
-                "Party" => map.next_value::<Vec<Named>>()?.into_iter().for_each(|one| definitions.add_name(one)),
-                "GpUnit" => map.next_value::<Vec<Named>>()?.into_iter().for_each(|one| definitions.add_unit(one)),
+                "Party" => {
+                    definitions.names.extend(map.next_value::<Vec<Named>>()?.into_iter().filter_map(Named::into_entry))
+                }
+                "GpUnit" => {
+                    definitions.units.extend(map.next_value::<Vec<Named>>()?.into_iter().filter_map(Named::into_entry))
+                }
                 "CVR" if definitions.has_records => return Err(A::Error::custom("`CVR` stands twice")),
                 "CVR" => {
                     definitions.has_records = true;
                     map.next_value_seed(ForEach(&mut |record: Record| survey.observe(&record)))?;
                 }
                 "castVoteRecordReportMetadata" => {
-                    map.next_value_seed(ReportVisitor { definitions: &mut *definitions, survey: &mut *survey })?;
+                    map.next_value_seed(ReportVisitor { definitions, survey })?;
                 }
                 _ => drop(map.next_value::<IgnoredAny>()?),
             }

@@ -6,7 +6,7 @@
 
 use super::model::{Record, RecordedContest, RecordedSelection, SelectionPosition, Snapshot};
 use crate::cvr::ballot::{Marks, Verdict, Vote};
-use crate::cvr::json::Scalar;
+
 use saylau_sources::reason::Reason;
 use saylau_tally::finding::Code;
 
@@ -27,7 +27,7 @@ pub(super) fn read_marks(
     rules: Rules,
     mut choice: impl FnMut(&RecordedSelection) -> Option<usize>,
 ) -> Result<Marks, Reason> {
-    let waits = |status: &[String]| status.iter().any(|one| one == "needs-adjudication");
+    let waits = |status| has_status(status, "needs-adjudication");
     let selections = || contests.iter().flat_map(|contest| &contest.selections);
     if waits(&snapshot.status) || selections().any(|selection| waits(&selection.status)) {
         return Err(Reason::new(Code::NotAdjudicated));
@@ -52,12 +52,10 @@ pub(super) fn read_marks(
                 unexplained = if votes == MarkValue::Void { unexplained } else { unexplained.min(rank) };
                 continue;
             };
-            let unknown = || {
-                let id = selection.contest_selection_id.as_ref().map_or("", |id| id.0.as_str());
-                Reason::new(Code::ChoiceUnknown).text("choice", id)
-            };
+            let id = selection.contest_selection_id.as_deref().unwrap_or_default();
+            let unknown = || Reason::new(Code::ChoiceUnknown).text("choice", id);
             marks.votes.push(Vote { choice: choice(selection).ok_or_else(unknown)?, rank, number });
-            marks.undecided |= !rules.decided && has_value(position.is_allocable.as_ref(), "unknown");
+            marks.undecided |= !rules.decided && position.is_allocable.as_deref() == Some("unknown");
         }
     }
     // A later preference is often not allocable only because its round has not come. A void mark matters if it is part
@@ -69,11 +67,11 @@ pub(super) fn read_marks(
             .map(|vote| (vote.rank, vote.choice))
             .chain(not_counted.iter().map(|(rank, choice, _)| (*rank, *choice)))
     };
-    let are_typos =
+    let conflicts =
         |rank, choice| all().any(|(at, other)| if at == rank { other != choice } else { at < rank && other == choice });
-    let seen = not_counted.iter().filter(|(rank, choice, void)| !void || are_typos(*rank, *choice));
+    let seen = not_counted.iter().filter(|(rank, choice, void)| !void || conflicts(*rank, *choice));
     marks.passed_over = seen.map(|(rank, choice, _)| (*rank, Some(*choice))).collect();
-    let says = |status: &str| contests.iter().any(|contest| contest.status.iter().any(|one| one == status));
+    let says = |status: &str| contests.iter().any(|contest| has_status(&contest.status, status));
     let lost = |contest: &&RecordedContest| contest.overvotes.as_ref().is_some_and(|votes| votes.0 != "0");
     // In a ranked contest any rank may be overvoted; an overvote after the first preference is no verdict.
     let first = marks.votes.iter().map(|vote| vote.rank).min().filter(|first| rules.ranked || *first > 1);
@@ -94,11 +92,12 @@ pub(super) fn read_marks(
 
 /// The snapshot that `CurrentSnapshotId` refers to. Fails unless exactly one matches.
 pub(super) fn current_snapshot(record: &Record) -> Result<&Snapshot, Reason> {
-    let wanted = record.current_snapshot_id.as_ref();
-    let mut found = record.snapshots.iter().filter(|snapshot| snapshot.id.is_some() && snapshot.id.as_ref() == wanted);
+    let wanted = record.current_snapshot_id.as_deref();
+    let mut found =
+        record.snapshots.iter().filter(|snapshot| snapshot.id.is_some() && snapshot.id.as_deref() == wanted);
     match (found.next(), found.next()) {
         (Some(snapshot), None) => Ok(snapshot),
-        _ => Err(Reason::new(Code::SnapshotMissing).text("snapshot", wanted.map_or("", |id| id.0.as_str()))),
+        _ => Err(Reason::new(Code::SnapshotMissing).text("snapshot", wanted.unwrap_or_default())),
     }
 }
 
@@ -115,8 +114,12 @@ enum MarkValue {
     Number(u64),
 }
 
-fn has_value(member: Option<&Scalar>, text: &str) -> bool {
-    member.is_some_and(|scalar| scalar.0 == text)
+fn has_status(status: &[String], wanted: &str) -> bool {
+    status.iter().any(|one| one == wanted)
+}
+
+fn unknown_mark(value: &str) -> Reason {
+    Reason::new(Code::MarkUnknown).text("cell", value)
 }
 
 /// Evaluates one mark position. Fails if it needs adjudication, has an unknown value or gives fractional votes.
@@ -125,16 +128,14 @@ fn evaluate_position(
     position: &SelectionPosition,
     decided: bool,
 ) -> Result<MarkValue, Reason> {
-    let broken = |status: &[String]| status.iter().any(|one| one == "invalidated-rules");
-    let seen = position.has_indication.as_ref().map_or("unknown", |seen| seen.0.as_str());
-    let counts = match (position.is_allocable.as_ref().map(|allocable| allocable.0.as_str()), seen) {
+    let broken = |status| has_status(status, "invalidated-rules");
+    let seen = position.has_indication.as_deref().unwrap_or("unknown");
+    let counts = match (position.is_allocable.as_deref(), seen) {
         (Some("yes"), _) | (None, "yes") => true,
         (Some("unknown"), "yes") if !decided => true,
         (Some("no"), _) | (None | Some("unknown"), "no") => false,
         (None | Some("unknown"), "yes" | "unknown") => return Err(Reason::new(Code::NotAdjudicated)),
-        (None | Some("unknown"), other) | (Some(other), _) => {
-            return Err(Reason::new(Code::MarkUnknown).text("cell", other));
-        }
+        (None | Some("unknown"), other) | (Some(other), _) => return Err(unknown_mark(other)),
     };
     if broken(&position.status) || broken(&selection.status) {
         return Ok(if seen == "yes" { MarkValue::Void } else { MarkValue::None });
@@ -143,17 +144,14 @@ fn evaluate_position(
     if !counts {
         return Ok(not_counted);
     }
-    let fraction = position.fractional_votes.as_ref().map_or("", |votes| votes.0.as_str());
+    let fraction = position.fractional_votes.as_deref().unwrap_or_default();
     if !fraction.trim_matches(['0', '.']).is_empty() {
-        return Err(Reason::new(Code::MarkUnknown).text("cell", fraction));
+        return Err(unknown_mark(fraction));
     }
-    match &position.number_votes {
-        None => Ok(MarkValue::Number(1)),
-        Some(number) => match number.0.parse() {
-            Ok(0) => Ok(not_counted),
-            Ok(number) => Ok(MarkValue::Number(number)),
-            Err(_) => Err(Reason::new(Code::MarkUnknown).text("cell", number.0.as_str())),
-        },
+    let number = position.number_votes.as_deref().unwrap_or("1");
+    match number.parse().map_err(|_| unknown_mark(number))? {
+        0 => Ok(not_counted),
+        number => Ok(MarkValue::Number(number)),
     }
 }
 
@@ -161,7 +159,7 @@ fn evaluate_position(
 fn rank_of(selection: &RecordedSelection, position: &SelectionPosition, ranked: bool) -> Result<u64, Reason> {
     let place = position.position.as_ref().filter(|_| ranked);
     match position.rank.as_ref().or(selection.rank.as_ref()).or(place) {
-        Some(rank) => rank.0.parse().map_err(|_| Reason::new(Code::MarkUnknown).text("cell", rank.0.as_str())),
+        Some(rank) => rank.parse().map_err(|_| unknown_mark(rank)),
         None if ranked => Err(Reason::new(Code::NotAdjudicated)),
         None => Ok(1),
     }

@@ -16,16 +16,15 @@ use saylau_i18n::message::msg;
 use saylau_tally::finding::Code;
 
 use self::marks::{Rules, current_snapshot};
-use self::model::{Definitions, Election, MEMBERS, Named, Record, RecordedContest, RecordedSelection};
+use self::model::{Definitions, MEMBERS, Named, Record, RecordedContest, RecordedSelection};
 use self::registry::{ContestRegistry, FileIndex};
 use self::survey::{Conventions, Survey};
 use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take};
 use super::export::{Failure, Parts, Source};
-use super::position::{Position, PositionHandle};
-use super::{header_only_file, row_place, xml};
+use super::position::Position;
+use super::{begin_records, header_only_file, row_place, xml};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::reason::Reason;
-use saylau_sources::sheet::{Shape, Sheet};
 
 const ROOT: &str = "CastVoteRecordReport";
 
@@ -40,7 +39,9 @@ pub(super) fn read(parts: &mut Parts, blank_without: Option<bool>, take: &mut dy
         // On an error, retry without buffering so that the reported position is exact.
         let (notation, definitions, survey) =
             first_pass(parts, part, 1 << 16).or_else(|_| first_pass(parts, part, 1))?;
-        check_version(&definitions, parts.name(part))?;
+        if let Some(version) = definitions.version.as_ref().filter(|version| !version.starts_with("1.0")) {
+            return Err(Error::new(ErrorKind::Setting, parts.name(part), msg!("cvr-version-unsupported", version)));
+        }
         let (has_records, has_contests) = (definitions.has_records, !definitions.contests.is_empty());
         let conventions = survey.conventions(&definitions.contests);
         let file_index = registry.register(definitions);
@@ -53,7 +54,7 @@ pub(super) fn read(parts: &mut Parts, blank_without: Option<bool>, take: &mut dy
             together.decided |= conventions.decided;
             together.lists_unmarked |= conventions.lists_unmarked;
         }
-        files.push(((part, notation), has_contests.then_some(file_index), (!alone).then_some(conventions)));
+        files.push((part, notation, has_contests.then_some(file_index), (!alone).then_some(conventions)));
     }
     if files.is_empty() {
         let error = Error::new(ErrorKind::Setting, name, msg!("cvr-empty"));
@@ -62,18 +63,18 @@ pub(super) fn read(parts: &mut Parts, blank_without: Option<bool>, take: &mut dy
     let mut contests = registry.contests;
     // Expose record fields as columns, so that lookups and error messages work as for tables.
     let header = header_only_file(&name, &MEMBERS);
-    let sheet = Sheet::open(&header, Shape { delimiter: b',', header_rows: 1 })?;
-    take.begin(&sheet, &(0..MEMBERS.len()).collect::<Vec<_>>())?;
+    let sheet = begin_records(&header, take)?;
     let nothing = Rc::default();
-    for ((part, notation), file_index, conventions) in files {
+    for (part, notation, file_index, conventions) in files {
         // The definitions that the ballot files share may be in a separate file.
         let file_index: &FileIndex = file_index.as_ref().or(shared_definitions.as_ref()).unwrap_or(&nothing);
+        let Conventions { decided, lists_unmarked } = conventions.unwrap_or(together);
         let rules = RecordReader {
             file_index,
             // A single-ballot file may define only the contests that were marked.
             all: conventions.is_none(),
-            decided: conventions.unwrap_or(together).decided,
-            blank_without: blank_without.or(conventions.unwrap_or(together).lists_unmarked.then_some(false)),
+            decided,
+            blank_without: blank_without.or(lists_unmarked.then_some(false)),
         };
         let file = parts.file(part);
         let mut entered = |record: Record, at: Position| {
@@ -85,8 +86,8 @@ pub(super) fn read(parts: &mut Parts, blank_without: Option<bool>, take: &mut dy
         };
         match notation {
             Notation::Json => super::json::for_each_element(parts, part, "CVR", &mut entered)?,
-            Notation::Xml => parts.parse(part, |reader, watch| {
-                xml::for_each_child(reader, watch, ROOT, |name| name == "CVR", &mut |_, value, at| {
+            Notation::Xml => parts.parse(part, |reader| {
+                xml::for_each_child(reader, ROOT, |name| name == "CVR", &mut |_, value, at| {
                     Ok(entered(xml::deserialize(value)?, at)?)
                 })
             })?,
@@ -119,7 +120,7 @@ impl RecordReader<'_> {
         let place = |part: &RecordedContest| Some(self.file_index.contests.get(part.contest_id.0.as_str())?.contest);
         let listed: Vec<_> = snapshot.contests.iter().map(|part| (place(part), part)).collect();
         let mut answers = Vec::new();
-        for (contest, of) in contests.iter_mut().enumerate() {
+        for (contest, definition) in contests.iter_mut().enumerate() {
             let parts = listed.iter().filter(|(place, _)| *place == Some(contest)).map(|(_, part)| *part);
             let parts: Vec<&RecordedContest> = parts.collect();
             let marks = match (parts.first(), self.blank_without) {
@@ -129,10 +130,10 @@ impl RecordReader<'_> {
                 (None, None) => Err(Reason::new(Code::ContestNotInRecord)),
                 (Some(first), _) => {
                     let choices = self.file_index.contests.get(first.contest_id.0.as_str()).map(|place| &place.choices);
-                    let rules = Rules { ranked: of.ranked, decided: self.decided };
+                    let rules = Rules { ranked: definition.ranked, decided: self.decided };
                     marks::read_marks(snapshot, &parts, rules, |selection| match &selection.contest_selection_id {
                         Some(id) => choices?.get(id.0.as_str()).copied(),
-                        None => write_in_choice(of, selection),
+                        None => write_in_choice(definition, selection),
                     })
                 }
             };
@@ -146,41 +147,35 @@ impl RecordReader<'_> {
 /// selection is not a write-in.
 fn write_in_choice(contest: &mut Contest, selection: &RecordedSelection) -> Option<usize> {
     selection.positions.iter().find(|position| position.write_in.is_some())?;
-    Some(contest.choices.iter().position(|choice| choice.write_in).unwrap_or_else(|| {
-        contest.choices.push(Choice { write_in: true, ..Choice::default() });
-        contest.choices.len() - 1
-    }))
+    Some(contest.find_or_add(Choice { write_in: true, ..Choice::default() }, |known, _| known.write_in))
 }
 
 /// The first pass over a file: detects JSON or XML, collects the definitions and surveys the records. `buffer` is the
 /// size of the JSON read buffer.
 fn first_pass(parts: &mut Parts, part: usize, buffer: usize) -> Result<(Notation, Definitions, Survey), Error> {
     let mut survey = Survey::default();
-    let (notation, definitions) = parts.parse(part, |reader, watch| match detect_notation(reader)? {
-        Notation::Json => {
-            let reader = BufReader::with_capacity(buffer, reader);
-            Ok((Notation::Json, json::read_definitions(reader, &mut survey)?))
-        }
-        Notation::Xml => Ok((Notation::Xml, read_xml_definitions(reader, watch, &mut survey)?)),
+    let (notation, definitions) = parts.parse(part, |reader| {
+        Ok(match reader.first_byte()? {
+            Some(b'{') => {
+                (Notation::Json, json::read_definitions(BufReader::with_capacity(buffer, reader), &mut survey)?)
+            }
+            _ => (Notation::Xml, read_xml_definitions(reader, &mut survey)?),
+        })
     })?;
     Ok((notation, definitions, survey))
 }
 
 /// Parses an XML report's definitions (contests, candidates, units) and feeds each record to `survey`.
-fn read_xml_definitions(
-    reader: &mut Source,
-    watch: &PositionHandle,
-    survey: &mut Survey,
-) -> Result<Definitions, Failure> {
+fn read_xml_definitions(reader: &mut Source, survey: &mut Survey) -> Result<Definitions, Failure> {
     let mut definitions = Definitions { has_records: true, ..Definitions::default() };
     let wanted = |name: &str| matches!(name, "Version" | "Election" | "Party" | "GpUnit" | "CVR");
-    xml::for_each_child(reader, watch, ROOT, wanted, &mut |name, value, _| {
+    xml::for_each_child(reader, ROOT, wanted, &mut |name, value, _| {
         match name {
             "Version" => definitions.version = value.as_str().map(str::to_owned),
-            "Election" => definitions.add_election(xml::deserialize::<Election>(value)?),
-            "Party" => definitions.add_name(xml::deserialize::<Named>(value)?),
-            "GpUnit" => definitions.add_unit(xml::deserialize::<Named>(value)?),
-            _ => survey.observe(&xml::deserialize::<Record>(value)?),
+            "Election" => definitions.add_election(xml::deserialize(value)?),
+            "Party" => definitions.names.extend(Named::into_entry(xml::deserialize(value)?)),
+            "GpUnit" => definitions.units.extend(Named::into_entry(xml::deserialize(value)?)),
+            _ => survey.observe(&xml::deserialize(value)?),
         }
         Ok(())
     })?;
@@ -188,26 +183,7 @@ fn read_xml_definitions(
 }
 
 /// The syntax of a NIST report.
-#[derive(Clone, Copy, PartialEq, Eq)]
 enum Notation {
     Json,
     Xml,
-}
-
-fn detect_notation(reader: &mut Source) -> Result<Notation, Failure> {
-    match reader.first_byte().map_err(Failure::Unreadable)? {
-        Some(b'{') => Ok(Notation::Json),
-        _ => Ok(Notation::Xml),
-    }
-}
-
-/// Fails if the report declares a format version other than 1.0.
-fn check_version(definitions: &Definitions, path: &str) -> Result<(), Error> {
-    match &definitions.version {
-        Some(version) if !version.starts_with("1.0") => {
-            let message = msg!("cvr-version-unsupported", version);
-            Err(Error::new(ErrorKind::Setting, path, message))
-        }
-        _ => Ok(()),
-    }
 }

@@ -19,6 +19,13 @@ pub(super) struct Named {
     pub name: Option<Scalar>,
 }
 
+impl Named {
+    /// Returns the id and the name, if there is one.
+    pub(super) fn into_entry(self) -> Option<(String, String)> {
+        Some((self.id, self.name?.0))
+    }
+}
+
 /// An election: its contests and candidates.
 #[derive(Deserialize)]
 pub(super) struct Election {
@@ -92,7 +99,7 @@ pub(super) const MEMBERS: [&str; 11] = [
 impl Record {
     /// The record's field values in the order of [`MEMBERS`], with an empty string for a missing field.
     pub(super) fn members<'a>(&'a self, units: &'a BTreeMap<String, String>) -> [&'a str; MEMBERS.len()] {
-        let text = |member: &'a Option<Scalar>| member.as_ref().map_or("", |scalar| scalar.0.as_str());
+        let text = |member: &'a Option<Scalar>| member.as_deref().unwrap_or_default();
         let unit = text(&self.ballot_style_unit_id);
         [
             text(&self.ballot_audit_id),
@@ -187,20 +194,6 @@ impl Definitions {
     /// Adds an election's contests and candidate names.
     pub(super) fn add_election(&mut self, election: Election) {
         self.contests.extend(election.contests);
-        election.candidates.into_iter().for_each(|candidate| self.add_name(candidate));
-    }
-
-    /// Records the name of a candidate or party under its id.
-    pub(super) fn add_name(&mut self, named: Named) {
-        if let Some(name) = named.name {
-            self.names.insert(named.id, name.0);
-        }
-    }
-
-    /// Records the name of a geographic unit under its id.
-    pub(super) fn add_unit(&mut self, unit: Named) {
-        if let Some(name) = unit.name {
-            self.units.insert(unit.id, name.0);
-        }
+        self.names.extend(election.candidates.into_iter().filter_map(Named::into_entry));
     }
 }

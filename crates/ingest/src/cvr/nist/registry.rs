@@ -50,14 +50,8 @@ impl ContestRegistry {
             for choice in &contest.choices {
                 let choice = to_choice(choice, &definitions);
                 let id = choice.id.clone();
-                let at = known.choices.iter().position(|other| (&other.id, &other.name) == (&choice.id, &choice.name));
-                choices.insert(
-                    id,
-                    at.unwrap_or_else(|| {
-                        known.choices.push(choice);
-                        known.choices.len() - 1
-                    }),
-                );
+                choices
+                    .insert(id, known.find_or_add(choice, |one, other| one.id == other.id && one.name == other.name));
             }
             file_index.contests.insert(contest.id.clone(), ContestIndex { contest: index, choices });
         }
@@ -69,11 +63,10 @@ impl ContestRegistry {
     /// The global index of `contest`: the entry with the same name and id, else the only one with that name, else a new
     /// one. Entries in `taken` are not matched.
     fn find_or_add(&mut self, contest: &model::Contest, definitions: &Definitions, taken: &BTreeSet<usize>) -> usize {
-        let name =
-            |contest: &model::Contest| contest.name.as_ref().map_or_else(|| contest.id.clone(), |name| folded(&name.0));
+        let name = |contest: &model::Contest| contest.name.as_deref().map_or_else(|| contest.id.clone(), folded);
         let called = name(contest);
         // In a ranked contest, `VotesAllowed` is the number of ranks.
-        let ranked = contest.vote_variation.as_ref().is_some_and(|variation| variation.0 == "rcv");
+        let ranked = contest.vote_variation.as_deref() == Some("rcv");
         let votes_each = contest.votes_allowed.as_ref().and_then(|votes| votes.0.parse().ok()).filter(|_| !ranked);
         let same = |other: &Contest| other.name == called && other.votes_each == votes_each && other.ranked == ranked;
         let free = |at: &usize| !taken.contains(at) && same(&self.contests[*at]);
@@ -99,6 +92,6 @@ fn to_choice(choice: &model::ContestSelection, definitions: &Definitions) -> Cho
     let parts = choice.candidate_ids.iter().chain(&choice.party_ids);
     let parts = parts.map(|id| definitions.names.get(id).map_or(id.as_str(), String::as_str));
     let name = choice.selection.as_ref().map_or_else(|| parts.collect::<Vec<_>>().join("/"), |text| text.0.clone());
-    let write_in = choice.is_write_in.as_ref().is_some_and(|is| matches!(is.0.as_str(), "true" | "1"));
+    let write_in = matches!(choice.is_write_in.as_deref(), Some("true" | "1"));
     Choice { name: folded(&name), id: choice.id.clone(), write_in }
 }

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use super::marks::current_snapshot;
 use super::model::{Contest, Record, RecordedContest, SelectionPosition};
-use crate::cvr::json::Scalar;
 
 /// The conventions that the exporter of a NIST file follows, as inferred from its records.
 #[derive(Clone, Copy, Default)]
@@ -40,9 +39,7 @@ impl Survey {
             // A mark removed in adjudication is no evidence: it is why the record lists the contest.
             let same = |other: &&RecordedContest| other.contest_id == contest.contest_id;
             let all = record.snapshots.iter().flat_map(|snapshot| &snapshot.contests).filter(same);
-            if all
-                .flat_map(RecordedContest::positions)
-                .any(|position| !has_value(position.has_indication.as_ref(), "no"))
+            if all.flat_map(RecordedContest::positions).any(|position| position.has_indication.as_deref() != Some("no"))
             {
                 continue;
             }
@@ -67,9 +64,5 @@ impl Survey {
 }
 
 fn is_decided(position: &SelectionPosition) -> bool {
-    has_value(position.is_allocable.as_ref(), "yes") || has_value(position.is_allocable.as_ref(), "no")
-}
-
-fn has_value(member: Option<&Scalar>, text: &str) -> bool {
-    member.is_some_and(|scalar| scalar.0 == text)
+    matches!(position.is_allocable.as_deref(), Some("yes" | "no"))
 }

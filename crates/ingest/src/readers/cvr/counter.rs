@@ -4,11 +4,12 @@ use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::sync::Arc;
 
 use saylau_i18n::message::msg;
-use saylau_tally::election::{BallotOption, Role};
+use saylau_tally::election::Role;
 use saylau_tally::finding::{Code, Finding, Place, Severity};
-use saylau_tally::mapping::{Mapping, Meaning};
+use saylau_tally::mapping::Mapping;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Id, visible};
+use toml::Spanned;
 
 use super::cache::{BallotCache, BallotOrigin, ContestVote, WarningCounts};
 use super::classify::{classify_marks, remove_void_marks};
@@ -21,12 +22,16 @@ use crate::cvr::describe::WRITE_IN;
 use crate::cvr::words::is_hidden;
 use crate::grouped::Digests;
 use crate::inputs::Inputs;
-use crate::readers::mapping;
-use crate::readers::selection::{Selected, Selection};
-use crate::readers::source_rows::{CellPlace, IdentifiedBy, Mark, NumberedBallot, SourceRows, Tally, malformed};
-use crate::scope::{Locator, Scope};
+use crate::readers::ballot_rows::{BallotColumns, extend_key};
+use crate::readers::option_columns::all_options;
+use crate::readers::selection::Selected;
+use crate::readers::source_rows::{
+    CellPlace, IdentifiedBy, Mark, NumberedBallot, SourceRows, Tally, malformed, not_on_ballot,
+};
+use crate::scope::Scope;
 use saylau_manifest::{ContestMapping, Layout, SourceSettings, WithoutContest};
 use saylau_sources::ballots::Scanner;
+use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::form::{Form, Keep};
 use saylau_sources::nearest::did_you_mean;
@@ -41,6 +46,7 @@ pub(super) struct CvrCounter<'a> {
     scope: &'a Scope<'a>,
     source: &'a SourceSettings,
     contests_in_file: &'a ContestMapping,
+    number_column: Option<&'a Spanned<ColumnName>>,
     choices: BTreeMap<String, String>,
     files: Vec<&'a str>,
     columns: Option<CvrColumns<'a>>,
@@ -64,9 +70,8 @@ pub(super) struct CvrCounter<'a> {
 
 /// The columns that locate, select, number and skip ballots.
 struct CvrColumns<'a> {
+    common: BallotColumns<'a>,
     places: PlaceIndex,
-    selection: Selection<'a>,
-    ballot: Option<usize>,
     within: Vec<usize>,
     skip: SkipRules<'a>,
 }
@@ -105,7 +110,7 @@ impl<'a> CvrCounter<'a> {
         numbers: NumberFilter<'a>,
         (digests, scanner): (Digests, Scanner),
     ) -> Result<Self, Error> {
-        let Layout::Cvr { contests, choices, .. } = &source.layout else {
+        let Layout::Cvr { contests, choices, ballot, .. } = &source.layout else {
             return Err(Error::internal("expected a source with the CVR layout"));
         };
         let reading = |&usage: &usize| SourceRows {
@@ -118,6 +123,7 @@ impl<'a> CvrCounter<'a> {
             scope,
             source,
             contests_in_file: contests,
+            number_column: ballot.as_ref(),
             // The parser collapses line breaks in choice names, so add the collapsed spellings too.
             choices: choices
                 .iter()
@@ -201,14 +207,12 @@ impl<'a> CvrCounter<'a> {
     }
 
     fn matched_contest(&self, contest: usize) -> MatchedContest<'a> {
-        let papers =
-            (0..self.scope.ballot_paper_count(contest)).flat_map(|ballot| self.scope.ballot_paper(contest, ballot));
-        let options: Vec<&'a BallotOption> = papers.collect();
-        let names = options.iter().flat_map(|option| {
+        let options = || all_options(self.scope, contest);
+        let names = options().flat_map(|option| {
             let names = [&option.name.kk, &option.name.ru, &option.name.en].into_iter().flatten();
             names.map(|name| (folded(name), &option.id))
         });
-        let write_in = options.iter().find(|option| option.role == Role::WriteIn).map(|option| &option.id);
+        let write_in = options().find(|option| option.role == Role::WriteIn).map(|option| &option.id);
         MatchedContest {
             contest,
             named: names.collect(),
@@ -234,11 +238,13 @@ impl<'a> CvrCounter<'a> {
             matched.is_ranked = true;
             self.readings[0].ranked.insert(contest);
         }
-        let Some(CvrColumns { places, .. }) = &mut self.columns else { return Err(Reason::new(Code::ContestUnknown)) };
+        let Some(CvrColumns { common, places, .. }) = &mut self.columns else {
+            return Err(Reason::new(Code::ContestUnknown));
+        };
         let tally = if let Some(tally) = *places.tally(contest) {
             tally
         } else {
-            let located = places.locator.locate(scope, contest, &places.station, ballot.row)?;
+            let located = common.locator.locate(scope, contest, &places.station, ballot.row)?;
             let options = scope.ballot_paper(contest, located.ballot).len();
             self.tallies.push(Tally::new(located, options));
             *places.tally(contest).insert(self.tallies.len() - 1)
@@ -263,10 +269,7 @@ impl<'a> CvrCounter<'a> {
                 let label = [name.as_str(), id.as_str(), WRITE_IN].into_iter().find(|name| !name.is_empty());
                 return Err(Reason::new(Code::ChoiceUnknown).text("choice", label.unwrap_or_default()));
             };
-            scope.option_index(contest, located.ballot, option.as_str()).ok_or_else(|| {
-                let reason = Reason::new(Code::OptionNotOnBallot).option("option", option.clone());
-                reason.text("constituency", located.constituency.as_str())
-            })
+            scope.option_index(contest, located.ballot, option.as_str()).ok_or_else(|| not_on_ballot(option, located))
         };
         let (mark, ranking_ref) = match election_contest.ranked_reading() {
             Some(reading) => {
@@ -337,14 +340,17 @@ impl<'a> CvrCounter<'a> {
             if !self.numbers.should_retain(key)? {
                 continue;
             }
-            let cells = self.columns.iter().flat_map(|columns| &columns.within).map(|index| ballot.row.cell(*index));
+            let mut within = Vec::new();
+            match identified_by {
+                IdentifiedBy::Number => {
+                    extend_key(&mut within, ballot.row, self.columns.as_ref().map_or(&[], |columns| &columns.within))
+                }
+                IdentifiedBy::Voter(_) => within.push(0xfe),
+            }
             self.numbered.push(NumberedBallot {
                 number: key.into(),
                 identified_by,
-                within: match identified_by {
-                    IdentifiedBy::Number => cells.flat_map(|cell| cell.iter().copied().chain([0xff])).collect(),
-                    IdentifiedBy::Voter(_) => [0xfe].into(),
-                },
+                within: within.into(),
                 column: None,
                 origin: self.readings[ballot.file].origin(ballot.row.place),
                 contest,
@@ -358,7 +364,7 @@ impl<'a> CvrCounter<'a> {
 
     fn reject(&mut self, ballot: &Ballot, contest: Option<usize>, reason: Reason) {
         let number =
-            self.columns.as_ref().and_then(|columns| columns.ballot).map(|column| text(ballot.row.cell(column)));
+            self.columns.as_ref().and_then(|columns| columns.common.number).map(|column| text(ballot.row.cell(column)));
         let number = number.map_or_else(|| self.readings[ballot.file].rows.to_string(), str::to_owned);
         let reason = match reason.code {
             Code::ContestNotInRecord | Code::NotAdjudicated | Code::SnapshotMissing => reason.text("ballot", number),
@@ -374,8 +380,7 @@ impl<'a> CvrCounter<'a> {
         let ranked = self.scope.settings.election.contests[matched.contest].ranked_reading().is_some();
         for &place in contest.withdrawn.iter().filter(|_| ranked) {
             let id = resolve_choice(self.scope, &self.choices, matched, &contest.choices[place]);
-            let mut all = (0..self.scope.ballot_paper_count(matched.contest))
-                .flat_map(|ballot| self.scope.ballot_paper(matched.contest, ballot));
+            let mut all = all_options(self.scope, matched.contest);
             if let Some(contender) =
                 all.find(|candidate| Some(&candidate.id) == id && candidate.role == Role::Contender)
             {
@@ -392,10 +397,7 @@ impl<'a> CvrCounter<'a> {
 
     /// Builds the mapping that the result reports, from the file's columns, contests and choices to the election's.
     fn mapping(&self, sheet: &Sheet, contests: &[Contest]) -> Option<Mapping> {
-        let columns = self.columns.as_ref()?;
-        let mut mapping = mapping::new(self.scope, self.source, sheet, &columns.places.locator);
-        mapping::add_columns(&mut mapping, sheet, Meaning::Ballot, columns.ballot);
-        mapping.only = columns.selection.conditions(sheet);
+        let mut mapping = self.columns.as_ref()?.common.mapping(sheet);
         let has_several_contests = self.contests.iter().flatten().count() > 1;
         for (contest, matched) in contests.iter().zip(&self.contests) {
             let Some(matched) = matched else { continue };
@@ -438,16 +440,13 @@ fn resolve_choice<'a>(
 
 impl Take for CvrCounter<'_> {
     fn begin(&mut self, sheet: &Sheet, members: &[usize]) -> Result<(), Error> {
-        let Layout::Cvr { ballot, .. } = &self.source.layout else {
-            return Err(Error::internal("expected a source with the CVR layout"));
-        };
-        let locator = Locator::new(self.source, sheet, self.scope.file)?;
-        let mut scratch = SourceRows::default();
-        let selection = Selection::new(self.scope, self.source, sheet, &mut scratch)?;
-        let ballot = ballot.as_ref().map(|name| sheet.column(name, self.scope.file)).transpose()?;
-        let within = self.source.ballots.within.iter().map(|name| sheet.column(name, self.scope.file));
-        let (within, skip) = (within.collect::<Result<_, _>>()?, SkipRules::new(self.source, sheet, self.scope.file)?);
-        self.columns = Some(CvrColumns { places: PlaceIndex::new(locator, members), selection, ballot, within, skip });
+        let common = BallotColumns::new(self.scope, self.source, sheet, self.number_column)?;
+        self.columns = Some(CvrColumns {
+            places: PlaceIndex::new(&common.locator, members),
+            within: common.within(sheet)?,
+            skip: SkipRules::new(self.source, sheet, self.scope.file)?,
+            common,
+        });
         Ok(())
     }
 
@@ -463,9 +462,10 @@ impl Take for CvrCounter<'_> {
             return Ok(());
         }
         let error = malformed(ballot.row).or_else(|| ballot.answers.as_ref().err().cloned());
-        let answers = ballot.answers.as_ref().map_or_default(|answers| *answers);
+        let answers = ballot.readable_answers();
         let is_known = |answer: &Answer| self.contests[answer.contest].is_some();
-        let is_selected = columns.selection.matches(ballot.row) && (error.is_some() || answers.iter().any(is_known));
+        let is_selected =
+            columns.common.selection.matches(ballot.row) && (error.is_some() || answers.iter().any(is_known));
         let reading = &mut self.readings[ballot.file];
         reading.selected.get_or_insert_default().add(is_selected, 1);
         if !is_selected {
@@ -473,18 +473,20 @@ impl Take for CvrCounter<'_> {
         }
         reading.rows += 1;
         // A redacted ballot number cannot be used to detect duplicates.
-        let number = columns.ballot.map(|column| (column, ballot.row.cell(column)));
+        let number = columns.common.number.map(|column| (column, ballot.row.cell(column)));
         let number =
             number.filter(|(_, number)| number.first().is_some_and(u8::is_ascii_digit) || !is_hidden(text(number)));
         let number = number.filter(|(_, number)| !(number.is_empty() && self.source.ballots.number_optional));
         let unnumbered = number.filter(|(_, number)| number.is_empty());
         let unnumbered = unnumbered.map(|(column, _)| Reason::at(Code::CellEmpty, column));
-        if let Some(reason) = error.or(columns.places.select_place(ballot.row).err()).or(unnumbered) {
+        if let Some(reason) =
+            error.or(columns.places.select_place(&columns.common.locator, ballot.row).err()).or(unnumbered)
+        {
             self.reject(ballot, None, reason);
             return Ok(());
         }
         let origin = BallotOrigin { place: columns.places.current, weight: ballot.times };
-        let is_distinguishable = number.is_some() || columns.ballot.is_none();
+        let is_distinguishable = number.is_some() || columns.common.number.is_none();
         self.entered.clear();
         self.cache.last_votes.clear();
         let mut is_fully_counted = true;
@@ -501,8 +503,7 @@ impl Take for CvrCounter<'_> {
                 }
             }
         }
-        let reading = &mut self.readings[ballot.file];
-        reading.rows_counted = reading.rows_counted.map(|counted| counted + u64::from(is_fully_counted));
+        *self.readings[ballot.file].rows_counted.get_or_insert(0) += u64::from(is_fully_counted);
         self.cache.last = (is_fully_counted && is_distinguishable).then_some(origin);
         self.record_keys(ballot, number.map(|(_, number)| number), is_fully_counted)
     }
@@ -514,13 +515,13 @@ impl Take for CvrCounter<'_> {
             .columns
             .iter()
             .copied()
-            .chain(columns.selection.columns())
+            .chain(columns.common.selection.columns())
             .chain(columns.skip.columns())
             .collect();
         let voter_prefix = self.voter_form().map(|_| self.voter_prefix());
-        ((columns.ballot.is_none() && voter_prefix.is_none()) || !self.numbers.retains_all()).then_some(Needs {
+        ((columns.common.number.is_none() && voter_prefix.is_none()) || !self.numbers.retains_all()).then_some(Needs {
             columns: needed,
-            number: columns.ballot,
+            number: columns.common.number,
             voter_prefix,
         })
     }
@@ -563,7 +564,7 @@ impl Take for CvrCounter<'_> {
         let reading = &mut self.readings[0];
         reading.selected.get_or_insert_default().add(true, 1);
         reading.rows += 1;
-        reading.rows_counted = reading.rows_counted.map(|counted| counted + 1);
+        *reading.rows_counted.get_or_insert(0) += 1;
         Ok(true)
     }
 
@@ -577,7 +578,7 @@ impl Take for CvrCounter<'_> {
         selected.add(is_counted, further);
         if is_counted {
             reading.rows += rows;
-            reading.rows_counted = reading.rows_counted.map(|counted| counted + rows);
+            *reading.rows_counted.get_or_insert(0) += rows;
             for vote in &self.cache.last_votes {
                 self.contests[vote.in_file].iter_mut().for_each(|matched| matched.warnings.add(vote.warnings, rows));
             }
@@ -601,31 +602,25 @@ impl Take for CvrCounter<'_> {
     fn leave(&mut self, sheet: &Sheet) {
         for RejectedBallot { file, place, column, contest, station, reason } in std::mem::take(&mut self.rejected) {
             let about = (contest, Some(station.as_str()).filter(|station| !station.is_empty()));
-            let reading = &mut self.readings[file];
-            if let Some(column) = column {
-                let cell_place = Place { file: self.files[file].to_owned(), line: place.line, column: Some(column) };
-                let column = reason.column.map(|column| sheet.column_name(column));
-                reading.reject_at(
-                    self.scope,
-                    CellPlace { place: cell_place, column, sheet_cell: None },
-                    place,
-                    about,
-                    &reason,
-                    None,
-                );
-            } else {
-                reading.reject(self.scope, sheet, place, about, &reason);
-            }
+            let cell = match column {
+                Some(_) => CellPlace {
+                    place: Place { file: self.files[file].to_owned(), line: place.line, column },
+                    column: reason.column.map(|column| sheet.column_name(column)),
+                    sheet_cell: None,
+                },
+                None => CellPlace::new(sheet, place, reason.column),
+            };
+            self.readings[file].reject_at(self.scope, cell, place, about, &reason, None);
         }
     }
 
     fn end(&mut self, sheet: &Sheet, contests: &[Contest]) -> Result<(), Error> {
         self.numbers.finish()?;
         self.match_new_contests(contests)?;
-        let election_contests = &self.scope.settings.election.contests;
+        let place = Place { file: self.files[0].to_owned(), line: 1, column: None };
         for (contest, matched) in contests.iter().zip(&self.contests) {
             let Some(matched) = matched else { continue };
-            let election_contest = &election_contests[matched.contest];
+            let election_contest = &self.scope.settings.election.contests[matched.contest];
             self.check_withdrawn(contest, matched)?;
             // For ranked contests, some files store the number of ranks in this field.
             let ranked = contest.ranked || self.readings[0].ranked.contains(&matched.contest);
@@ -653,8 +648,7 @@ impl Take for CvrCounter<'_> {
                 (Code::MarksUndecided, matched.warnings.undecided),
             ] {
                 if ballots > 0 {
-                    let place = Place { file: self.files[0].to_owned(), line: 1, column: None };
-                    let finding = Finding::new(code, Severity::Warning).at(place).about(&election_contest.id);
+                    let finding = Finding::new(code, Severity::Warning).at(place.clone()).about(&election_contest.id);
                     let finding = finding.with("name", Value::Text(contest.name.clone())).with("ballots", ballots);
                     self.readings[0].findings.push(finding);
                 }
@@ -674,9 +668,8 @@ impl Take for CvrCounter<'_> {
             if ignored.len() > MAX_LISTED_CONTESTS {
                 listed.push_str("; …");
             }
-            let place = Place { file: self.files[0].to_owned(), line: 1, column: None };
             let finding = Finding::new(Code::ContestsPassedOver, Severity::Note).at(place);
-            let finding = finding.with("number", u64::try_from(ignored.len()).unwrap_or(u64::MAX));
+            let finding = finding.with("number", ignored.len() as u64);
             self.readings[0].findings.push(finding.with("contests", Value::Text(listed)));
         }
         Ok(())

@@ -2,13 +2,11 @@
 //!
 //! A result lists each row that is skipped, set aside or repeated. If there may be such a row, the groups are not used.
 
-use saylau_manifest::SourceSettings;
 use saylau_sources::ballots::groups::{Grouping, MAX_PATTERNS, Summary};
 use saylau_sources::error::Error;
 use saylau_sources::folder::Bytes;
 use saylau_sources::form::{Form, Keep};
 
-use super::Counted;
 use super::counter::{CvrCounter, require_named_contests};
 use super::numbers::{NumberFilter, NumberRetention};
 use crate::Options;
@@ -16,6 +14,7 @@ use crate::cvr::form::read_groups;
 use crate::cvr::words::may_label_total;
 use crate::grouped::Grouped;
 use crate::inputs::Inputs;
+use crate::readers::source_rows::Counted;
 use crate::scope::Scope;
 
 /// Tallies the forms of `sources`. Returns `None` if any file has to be read row by row.
@@ -31,7 +30,7 @@ pub(super) fn count(
     }
     let (files, mut all) = (grouped.by_name(), Vec::new());
     for &source in sources {
-        let (settings, mut found): (&SourceSettings, _) = (&scope.settings.sources[source], Vec::new());
+        let (settings, mut found) = (&scope.settings.sources[source], Vec::new());
         for usage in inputs.source_usages(source) {
             let file = inputs.file(usage);
             let known = files.get(&(&file.path, &file.opening.sheet));

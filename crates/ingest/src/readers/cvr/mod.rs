@@ -18,16 +18,13 @@ use crate::Options;
 use crate::cvr::{ExportInput, read_by, sets_of};
 use crate::grouped::{Digests, DraftHints, cannot_count};
 use crate::inputs::Inputs;
-use crate::readers::source_rows::SourceRows;
+use crate::readers::source_rows::Counted;
 use crate::scope::Scope;
 use saylau_manifest::{Layout, Purpose, SourceSettings, WithoutContest};
 use saylau_sources::ballots::Settings;
 use saylau_sources::ballots::seen::Seen;
 use saylau_sources::error::{Error, ErrorKind};
-use saylau_sources::folder::{Folder, ReadFile};
-
-/// The (usage, file, rows) of each usage that was counted.
-type Counted = Vec<(usize, ReadFile, SourceRows)>;
+use saylau_sources::folder::Folder;
 
 /// Tallies the cast vote records of `sources`, with a second pass if a ballot number is repeated.
 pub(crate) fn count(
@@ -93,9 +90,7 @@ fn count_source(
             path: paths[index].clone(),
             opened: None,
         };
-        let files: Vec<ExportInput> = set.iter().map(file).collect();
         let set_usages: Vec<usize> = set.iter().map(|&index| usages[index]).collect();
-        let first = files[0].name.clone();
         let mut counter = CvrCounter::new(
             scope,
             settings,
@@ -105,10 +100,11 @@ fn count_source(
             (digests, options.scanner),
         )?;
         let wanted = &inputs.file(set_usages[0]).opening;
-        let Some((system, read)) = read_by(form, files, wanted, missing_is_blank, &mut counter)? else {
-            return Err(
-                Error::new(ErrorKind::Setting, first, msg!("unsupported-export")).help(msg!("hint-supported-exports"))
-            );
+        let Some((system, read)) =
+            read_by(form, set.iter().map(file).collect(), wanted, missing_is_blank, &mut counter)?
+        else {
+            return Err(Error::new(ErrorKind::Setting, inputs.path(set_usages[0]), msg!("unsupported-export"))
+                .help(msg!("hint-supported-exports")));
         };
         if let Some(progress) = options.progress {
             progress(read.iter().map(|file| file.length).sum());

@@ -5,11 +5,11 @@ use rustc_hash::FxHashMap;
 use saylau_sources::reason::Reason;
 use saylau_sources::sheet::{Row, text};
 
+use crate::readers::ballot_rows::extend_key;
 use crate::scope::Locator;
 
 /// An index of the distinct places seen so far, with each one's tallies.
 pub(super) struct PlaceIndex {
-    pub locator: Locator,
     /// The columns that locate a ballot. `members` lists all columns other than the marks.
     pub columns: Vec<usize>,
     members: Vec<usize>,
@@ -25,10 +25,9 @@ pub(super) struct PlaceIndex {
 }
 
 impl PlaceIndex {
-    pub(super) fn new(locator: Locator, members: &[usize]) -> Self {
+    pub(super) fn new(locator: &Locator, members: &[usize]) -> Self {
         Self {
             columns: locator.columns(),
-            locator,
             members: members.to_vec(),
             known: FxHashMap::default(),
             tallies: Vec::new(),
@@ -40,12 +39,9 @@ impl PlaceIndex {
     }
 
     /// Makes this row's place the current one, adding it if it is new. Returns an error if the row names no station.
-    pub(super) fn select_place(&mut self, row: &Row) -> Result<(), Reason> {
+    pub(super) fn select_place(&mut self, locator: &Locator, row: &Row) -> Result<(), Reason> {
         self.next.clear();
-        for &column in &self.columns {
-            self.next.extend_from_slice(row.cell(column));
-            self.next.push(0xff);
-        }
+        extend_key(&mut self.next, row, &self.columns);
         if self.last.as_ref() == Some(&self.next) {
             return Ok(());
         }
@@ -54,7 +50,7 @@ impl PlaceIndex {
             self.tallies.push(Vec::new());
             self.tallies.len() - 1
         });
-        let Err(reason) = self.locator.station_name(row, &mut self.station) else {
+        let Err(reason) = locator.station_name(row, &mut self.station) else {
             self.last.get_or_insert_default().clone_from(&self.next);
             return Ok(());
         };

@@ -69,9 +69,9 @@ impl Rankings {
             all.push((Arc::new(read()?), 0));
             known.insert(marks.clone(), index);
         }
-        let mark = Mark::Ranked(Arc::clone(&all[index].0));
-        self.increment(RankingRef { constituency_index, index }, ballots);
-        Ok((mark, RankingRef { constituency_index, index }))
+        let (mark, ranking_ref) = (Mark::Ranked(Arc::clone(&all[index].0)), RankingRef { constituency_index, index });
+        self.increment(ranking_ref, ballots);
+        Ok((mark, ranking_ref))
     }
 
     /// Returns `true` if a stored ranking belongs to the constituency of the tally with this index.
@@ -114,16 +114,18 @@ pub(super) fn ranking(
     }
     let is_overvote =
         |mark: &AtRank| mark.option.is_none() || all.iter().any(|other| other.rank == mark.rank && other != mark);
-    let empty_ranking = |end| Ranking { through: Vec::new(), end };
-    let ranking = match marks.verdict {
+    let end = match marks.verdict {
         // If the marks themselves show the overvote, the contest's rule handles it.
         Some(Verdict::Overvoted) if all.iter().any(is_overvote) => None,
         // A record that both counts a vote and rejects it needs human adjudication.
         Some(Verdict::Overvoted) if votes().next().is_some() => return Err(Reason::new(Code::NotAdjudicated)),
         Some(Verdict::Invalid) if votes().any(|(rank, _)| rank == 1) => return Err(Reason::new(Code::NotAdjudicated)),
-        Some(Verdict::Overvoted) => Some(empty_ranking(End::Overvote)),
-        Some(Verdict::Invalid) => Some(empty_ranking(End::Exhausted)),
-        None => (marks.voided && all.is_empty()).then(|| empty_ranking(End::Exhausted)),
+        Some(Verdict::Overvoted) => Some(End::Overvote),
+        Some(Verdict::Invalid) => Some(End::Exhausted),
+        None => (marks.voided && all.is_empty()).then_some(End::Exhausted),
     };
-    Ok(ranking.unwrap_or_else(|| reading.ranking(&mut all, |index| paper[index].role == Role::Withdrawn)))
+    Ok(match end {
+        Some(end) => Ranking { through: Vec::new(), end },
+        None => reading.ranking(&mut all, |index| paper[index].role == Role::Withdrawn),
+    })
 }

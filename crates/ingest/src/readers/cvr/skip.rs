@@ -5,8 +5,7 @@ use saylau_sources::error::Error;
 use saylau_sources::row_rules::CellMatcher;
 use saylau_sources::sheet::{Row, Sheet, Skipped};
 
-/// The maximum number of skipped ballots whose line numbers are listed in a finding.
-const MAX_LISTED_LINES: usize = 10;
+use crate::readers::source_rows::record_skipped;
 
 /// A source's `skip` rules, each with the index of the column it tests.
 pub(super) struct SkipRules<'a>(Vec<(usize, &'a CellMatcher)>);
@@ -26,8 +25,7 @@ impl<'a> SkipRules<'a> {
     pub(super) fn should_skip(&self, row: &Row, skipped: &mut Skipped) -> bool {
         let is_skipped = row.malformed.is_none() && self.0.iter().any(|(column, fits)| fits.fits(row.cell(*column)));
         if is_skipped {
-            skipped.rows += 1;
-            skipped.first.extend((skipped.first.len() < MAX_LISTED_LINES).then_some(row.place.line));
+            record_skipped(skipped, row.place.line);
         }
         is_skipped
     }
