@@ -12,7 +12,7 @@ use saylau_sources::ballots::lines::{Line, PADDING, scan};
 use saylau_sources::error::Error;
 use saylau_sources::sheet::{Row, Sheet, text};
 
-use super::ballot::{CachedRow, Needs, Take};
+use super::ballot::{BallotSink, CachedRow, Needs};
 use super::key_ids::KeyIds;
 use super::own_cells::{Own, OwnCells};
 use super::words::may_label_total;
@@ -265,8 +265,8 @@ impl Default for RowCache {
 }
 
 /// A callback that parses a row, passes its ballot to the consumer, and returns whether the row may be cached.
-pub(crate) trait RowReader: FnMut(&Row, &mut dyn Take) -> Result<bool, Error> {}
-impl<F: FnMut(&Row, &mut dyn Take) -> Result<bool, Error>> RowReader for F {}
+pub(crate) trait RowReader: FnMut(&Row, &mut dyn BallotSink) -> Result<bool, Error> {}
+impl<F: FnMut(&Row, &mut dyn BallotSink) -> Result<bool, Error>> RowReader for F {}
 
 impl RowCache {
     /// Counts a block's rows in order: from the cache if both keys are known, else by parsing the row from `sheet` and
@@ -276,7 +276,7 @@ impl RowCache {
         (splitter, papers): (&RowSplitter, &KeyIds),
         Block { text, rows, places, voters }: &Block,
         sheet: &mut Sheet,
-        take: &mut dyn Take,
+        sink: &mut dyn BallotSink,
         read: &mut impl RowReader,
     ) -> Result<(), Error> {
         let (mut done, mut last, headers) = (0, None, sheet.headers().to_vec());
@@ -286,7 +286,7 @@ impl RowCache {
             while text.get(done..start).is_some_and(|between| between.iter().any(|byte| !matches!(byte, b'\r' | b'\n')))
             {
                 sheet.skip_to(done);
-                sheet.next_row()?.map(|row| read(&row, take)).transpose()?;
+                sheet.next_row()?.map(|row| read(&row, sink)).transpose()?;
                 done = text.len() - sheet.unread();
             }
             // This line was part of a multi-line quoted cell that has already been read.
@@ -301,21 +301,21 @@ impl RowCache {
                 row.paper.map(|paper| paper as usize).or_else(|| papers.get(marks).or_else(|| self.fresh.get(marks)));
             let (voter, weight) = (row.voter.slice(voters), is_weighted.then_some(row.weight));
             if let Some((place, paper)) = place.zip(paper)
-                && take.again(&CachedRow { place, paper, number, voter, weight })?
+                && sink.count_cached(&CachedRow { place, paper, number, voter, weight })?
             {
                 done = row.row.1 as usize;
                 continue;
             }
             sheet.skip_to(start);
             let Some(whole) = sheet.next_row()? else { break };
-            let is_like = read(&whole, take)?
+            let is_like = read(&whole, sink)?
                 && self.bytes_left > 0
                 && Span::new(whole.place.start..whole.place.end) == row.row
                 && splitter.number.is_none_or(|column| whole.cell(column) == number)
                 && splitter.is_cacheable(&whole, &headers);
             done = text.len() - sheet.unread();
             let numbers = (place.unwrap_or(self.places.len()), paper.unwrap_or(papers.len() + self.fresh.len()));
-            let Some(held) = is_like.then(|| take.remember(numbers.0, numbers.1)).flatten() else { continue };
+            let Some(held) = is_like.then(|| sink.remember(numbers.0, numbers.1)).flatten() else { continue };
             if place.is_none() {
                 self.places.insert(cells, numbers.0);
                 self.bytes_left = self.bytes_left.saturating_sub(cells.len() + ENTRY_OVERHEAD);
@@ -347,7 +347,7 @@ mod tests {
         numbers: Vec<u8>,
     }
 
-    impl Take for Counted {
+    impl BallotSink for Counted {
         fn begin(&mut self, _: &Sheet, _: &[usize]) -> Result<(), Error> {
             Ok(())
         }
@@ -366,7 +366,7 @@ mod tests {
             Some(0)
         }
 
-        fn again(&mut self, row: &CachedRow) -> Result<bool, Error> {
+        fn count_cached(&mut self, row: &CachedRow) -> Result<bool, Error> {
             self.numbers.extend_from_slice(row.number);
             Ok(true)
         }

@@ -1,4 +1,4 @@
-//! The format-independent ballot model (contests, choices, marks) and the [`Take`] trait that consumes ballots.
+//! The format-independent ballot model (contests, choices, marks) and the [`BallotSink`] trait that consumes ballots.
 
 use rustc_hash::FxHashMap;
 use saylau_manifest::SourceFlags;
@@ -193,7 +193,7 @@ impl Needs {
     }
 }
 
-/// A row whose place and paper were cached by [`Take::remember`].
+/// A row whose place and paper were cached by [`BallotSink::remember`].
 pub(crate) struct CachedRow<'r> {
     /// The id of its place.
     pub place: usize,
@@ -208,7 +208,7 @@ pub(crate) struct CachedRow<'r> {
 }
 
 /// A consumer that receives the ballots of an export one at a time.
-pub(crate) trait Take {
+pub(crate) trait BallotSink {
     /// Called before the first ballot. `sheet` has the headers, and `members` indexes the origin columns, which say
     /// where a ballot comes from (number, precinct and so on).
     fn begin(&mut self, sheet: &Sheet, members: &[usize]) -> Result<(), Error>;
@@ -230,7 +230,7 @@ pub(crate) trait Take {
     }
 
     /// Counts a ballot from the cache. Returns `false` if the row must be parsed in full instead.
-    fn again(&mut self, _row: &CachedRow) -> Result<bool, Error> {
+    fn count_cached(&mut self, _row: &CachedRow) -> Result<bool, Error> {
         Ok(false)
     }
 
@@ -260,7 +260,7 @@ pub(crate) trait Take {
 
     /// Called after each block of table rows: the last chance to resolve their positions in this sheet, whose text is
     /// then discarded.
-    fn leave(&mut self, _: &Sheet) {}
+    fn end_block(&mut self, _: &Sheet) {}
 
     /// Called after the last ballot, with the complete list of contests.
     fn end(&mut self, sheet: &Sheet, contests: &[Contest]) -> Result<(), Error>;

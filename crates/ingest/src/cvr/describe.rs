@@ -2,7 +2,7 @@
 
 use csv::Writer;
 
-use super::ballot::{Ballot, CachedRow, Contest, Needs, Take};
+use super::ballot::{Ballot, BallotSink, CachedRow, Contest, Needs};
 use super::sums::{Beside, Sums, SumsBuilder};
 use super::{ExportInput, System, read_by};
 use saylau_i18n::message::Message;
@@ -156,7 +156,7 @@ fn write_error<E>(_: E) -> Error {
     Error::internal("a table cannot be written to memory")
 }
 
-impl Take for Surveyor<'_> {
+impl BallotSink for Surveyor<'_> {
     fn begin(&mut self, sheet: &Sheet, members: &[usize]) -> Result<(), Error> {
         (self.members, self.filled) = (members.to_vec(), members.to_vec());
         if self.summing.sums.headers.is_empty() {
@@ -203,9 +203,9 @@ impl Take for Surveyor<'_> {
         (self.was_read && is_held).then(|| self.summing.remember(place, paper))
     }
 
-    fn again(&mut self, row: &CachedRow) -> Result<bool, Error> {
+    fn count_cached(&mut self, row: &CachedRow) -> Result<bool, Error> {
         self.ballots += 1;
-        self.summing.again(row);
+        self.summing.count_cached(row);
         Ok(true)
     }
 

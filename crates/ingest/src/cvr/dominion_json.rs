@@ -10,7 +10,7 @@ use saylau_i18n::message::msg;
 use saylau_tally::finding::Code;
 use serde::Deserialize;
 
-use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote, folded, is_write_in};
+use super::ballot::{Answer, Ballot, BallotSink, Choice, Contest, Marks, Verdict, Vote, folded, is_write_in};
 use super::export::Parts;
 use super::json::Scalar;
 use super::position::Position;
@@ -122,12 +122,12 @@ impl BallotVersion {
     }
 }
 
-/// Streams the ballots of a Dominion JSON export to `take`.
-pub(crate) fn read(parts: &mut Parts, take: &mut dyn Take) -> Result<(), Error> {
+/// Streams the ballots of a Dominion JSON export to `sink`.
+pub(crate) fn read(parts: &mut Parts, sink: &mut dyn BallotSink) -> Result<(), Error> {
     let exports: Vec<usize> = (0..parts.len()).filter(|&part| is_ballot_file(parts.name(part))).collect();
     let mut manifests = Manifests::read(parts)?;
     let header = header_only_file(parts.name(exports.first().copied().unwrap_or(0)), &MEMBERS);
-    let sheet = begin_records(&header, take)?;
+    let sheet = begin_records(&header, sink)?;
     let mut deferred = Vec::new();
     for part in exports {
         let file = parts.file(part);
@@ -136,13 +136,13 @@ pub(crate) fn read(parts: &mut Parts, take: &mut dyn Take) -> Result<(), Error> 
                 deferred.push((session, (file, at)));
                 return Ok(());
             }
-            manifests.emit_ballot(&session, &sheet, (file, at), take)
+            manifests.emit_ballot(&session, &sheet, (file, at), sink)
         })?;
     }
     for (session, at) in deferred {
-        manifests.emit_ballot(&session, &sheet, at, take)?;
+        manifests.emit_ballot(&session, &sheet, at, sink)?;
     }
-    take.end(&sheet, &manifests.contests)
+    sink.end(&sheet, &manifests.contests)
 }
 
 /// Whether `name` is a JSON file of ballots, rather than a manifest or the configuration.
@@ -238,13 +238,13 @@ impl Manifests {
         waits
     }
 
-    /// Converts a session to a [`Ballot`] and passes it to `take`.
+    /// Converts a session to a [`Ballot`] and passes it to `sink`.
     fn emit_ballot(
         &self,
         session: &Session,
         sheet: &Sheet,
         (file, at): (usize, Position),
-        take: &mut dyn Take,
+        sink: &mut dyn BallotSink,
     ) -> Result<(), Error> {
         let Session { tabulator_id, batch_id, record_id, .. } = session;
         let current = session.current();
@@ -269,7 +269,7 @@ impl Manifests {
             current.map(|state| state.contests().filter_map(|contest| self.answer(contest)).collect::<Vec<_>>());
         let missing = || Reason::new(Code::SnapshotMissing).text("snapshot", "");
         let answers = answers.as_deref().ok_or_else(missing);
-        take.ballot(&self.contests, &Ballot { file, row: &row, column: Some(at.column), times: 1, answers })
+        sink.ballot(&self.contests, &Ballot { file, row: &row, column: Some(at.column), times: 1, answers })
     }
 
     /// Converts a ballot's marks in one contest; `None` if the contest is unknown or the voter is not eligible.
@@ -281,11 +281,11 @@ impl Manifests {
             let choice =
                 self.candidates.get(&mark.candidate_id).filter(|(own, _)| *own == contest).map(|(_, choice)| *choice);
             // If no later preference is ever flagged as a vote, the flag only shows what counted in round one.
-            let at_its_rank = || {
+            let counts_at_rank = || {
                 let not_counted_yet = mark.is_later_preference() && !self.later_votes_flagged.contains(&contest);
                 ranked && !mark.is_ambiguous && (not_counted_yet || self.is_overvoted(marked, mark))
             };
-            if !mark.is_vote() && !at_its_rank() {
+            if !mark.is_vote() && !counts_at_rank() {
                 // An ambiguous mark is too faint to be a mark at all, so it is not a voided one.
                 marks.voided |= !ranked && !mark.is_ambiguous;
                 let seen = mark.rank.zip(choice).filter(|_| ranked && !mark.is_ambiguous);

@@ -13,11 +13,11 @@ use super::json::failure;
 use super::position::{Position, TrackingReader};
 use saylau_sources::error::Error;
 
-/// Deserializes each element of the array under the top-level key `member`, and passes it to `take` with its position.
+/// Deserializes each element of the array under the top-level key `member`, and passes it to `visit` with its position.
 pub(crate) fn for_each_element<T: DeserializeOwned>(
     reader: &mut TrackingReader<impl Read>,
     member: &str,
-    take: &mut dyn FnMut(T, Position) -> Result<(), Error>,
+    visit: &mut dyn FnMut(T, Position) -> Result<(), Error>,
 ) -> Result<(), Failure> {
     let mut text = Vec::new();
     expect(reader, b'{')?;
@@ -32,7 +32,7 @@ pub(crate) fn for_each_element<T: DeserializeOwned>(
             while next != b']' {
                 let at = reader.last();
                 read_value(reader, next, &mut text)?;
-                take(serde_json::from_slice(&text).map_err(failure)?, at)?;
+                visit(serde_json::from_slice(&text).map_err(failure)?, at)?;
                 next = after_value(reader, b']')?;
             }
         } else if is_member {
@@ -114,11 +114,11 @@ mod tests {
     fn elements(text: &str) -> Option<Vec<(Value, u64)>> {
         let mut reader = TrackingReader::new(text.as_bytes()).unwrap();
         let mut found = Vec::new();
-        let mut take = |value: Value, at: Position| {
+        let mut visit = |value: Value, at: Position| {
             found.push((value, at.offset));
             Ok(())
         };
-        let read = for_each_element(&mut reader, "CVR", &mut take);
+        let read = for_each_element(&mut reader, "CVR", &mut visit);
         read.is_ok().then_some(found)
     }
 

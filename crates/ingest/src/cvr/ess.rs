@@ -8,7 +8,7 @@ use saylau_tally::finding::Code;
 use saylau_tally::sort::CompactSort;
 use std::collections::BTreeSet;
 
-use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Verdict, Vote, folded};
+use super::ballot::{Answer, Ballot, BallotSink, Choice, Contest, Marks, Verdict, Vote, folded};
 use super::lists::split_names;
 use super::ranks;
 use super::redaction::{RedactedBallots, RedactionRule};
@@ -53,8 +53,10 @@ pub(crate) fn is_ess_table(beginning: &[Vec<String>], rows: impl Fn() -> Vec<Vec
     let without_choice =
         || rows().iter().flatten().any(|cell| equals_word(cell, "undervote") || equals_word(cell, "overvote"));
     let placed = named("precinct") || named("ballot style");
-    let of_ballots = || header.iter().filter(|header| is_ballot_metadata(header)).count() > 1;
-    named("cast vote record") || (placed && without_choice()) || ((placed || named(COUNT) || of_ballots()) && ranked())
+    let has_metadata = || header.iter().filter(|header| is_ballot_metadata(header)).count() > 1;
+    named("cast vote record")
+        || (placed && without_choice())
+        || ((placed || named(COUNT) || has_metadata()) && ranked())
 }
 
 /// The indices of the contest columns: those after [`ORIGIN`] that are not ballot metadata. An unnamed column belongs
@@ -169,24 +171,29 @@ const TIE_SEPARATORS: [&str; 6] = ["|", ";", "/", ",", "&", "+"];
 /// How many rows are sampled to learn the names that appear alone in a cell.
 const SAMPLE_ROWS: usize = 1000;
 
-/// Streams the ballots of an ES&S table to `take`. The first rows are sampled beforehand to learn single names, so that
+/// Streams the ballots of an ES&S table to `sink`. The first rows are sampled beforehand to learn single names, so that
 /// cells with several names can be split.
-pub(crate) fn read(header: &[Vec<String>], mut sheet: Sheet, rest: Rows, take: &mut dyn Take) -> Result<(), Error> {
+pub(crate) fn read(
+    header: &[Vec<String>],
+    mut sheet: Sheet,
+    rest: Rows,
+    sink: &mut dyn BallotSink,
+) -> Result<(), Error> {
     let header = header.first().map_or_default(Vec::as_slice);
-    let of_contests = contest_columns(header);
-    let titles = if take.flags().repairs_contest_headers { without_column_counters(header) } else { header.to_vec() };
-    let (mut contests, mut cells) = group_contests(&titles, &of_contests);
-    if take.flags().repairs_contest_headers {
+    let contest_indices = contest_columns(header);
+    let titles = if sink.flags().repairs_contest_headers { without_column_counters(header) } else { header.to_vec() };
+    let (mut contests, mut cells) = group_contests(&titles, &contest_indices);
+    if sink.flags().repairs_contest_headers {
         contests.iter_mut().zip(&mut cells).for_each(|(contest, cells)| cells.make_ranks_one_based(contest));
     }
-    let members: Vec<usize> = (0..header.len()).filter(|column| !of_contests.contains(column)).collect();
+    let members: Vec<usize> = (0..header.len()).filter(|column| !contest_indices.contains(column)).collect();
 
-    let is_no_ballot =
+    let is_total_or_header =
         |row: &Row| members.first().is_some_and(|&number| is_total(row.cell(number))) || is_header(row, header);
     let (mut before, mut sampled) = (sheet.clone(), vec![BTreeSet::new(); contests.len()]);
     for _ in 0..SAMPLE_ROWS {
         let Some(row) = before.next_row()? else { break };
-        if is_no_ballot(&row) || row.malformed.is_some() {
+        if is_total_or_header(&row) || row.malformed.is_some() {
             continue;
         }
         for (sampled, cells) in sampled.iter_mut().zip(&cells) {
@@ -196,17 +203,17 @@ pub(crate) fn read(header: &[Vec<String>], mut sheet: Sheet, rest: Rows, take: &
     // If other choices have one-letter names, `X` may be a name too.
     let is_letter = |cell: &String| matches!(cell.as_bytes(), [b'A'..=b'W' | b'Y' | b'Z']);
     let redaction =
-        take.flags().detects_redaction.then(|| RedactionRule { single_x: !sampled.iter().flatten().any(is_letter) });
+        sink.flags().detects_redaction.then(|| RedactionRule { single_x: !sampled.iter().flatten().any(is_letter) });
     let mut redacted = RedactedBallots::default();
     for ((contest, cells), sampled) in contests.iter_mut().zip(&mut cells).zip(sampled) {
         cells.redaction = redaction;
         cells.learn_names(contest, sampled);
     }
     let count = header.iter().position(|header| is_count(header));
-    take.begin(&sheet, &members)?;
-    let mut cache = AnswerCache::new(of_contests.iter().copied());
-    rest.read(&mut sheet, (cache.columns(), count.as_slice()), take, |row: &Row, take: &mut dyn Take| {
-        if is_no_ballot(row) {
+    sink.begin(&sheet, &members)?;
+    let mut cache = AnswerCache::new(contest_indices.iter().copied());
+    rest.read(&mut sheet, (cache.columns(), count.as_slice()), sink, |row: &Row, sink: &mut dyn BallotSink| {
+        if is_total_or_header(row) {
             return Ok(false);
         }
         let times = count.map_or(Some(1), |column| row.whole_number(row.cell(column)));
@@ -220,14 +227,14 @@ pub(crate) fn read(header: &[Vec<String>], mut sheet: Sheet, rest: Rows, take: &
             }
         });
         let answers = times.map(|_| answers).ok_or_else(wrong);
-        take.ballot(&contests, &Ballot::in_table(row, times.unwrap_or(0), answers))?;
-        Ok(!redacted.count(redaction, (row, times.unwrap_or(0)), &of_contests))
+        sink.ballot(&contests, &Ballot::in_table(row, times.unwrap_or(0), answers))?;
+        Ok(!redacted.count(redaction, (row, times.unwrap_or(0)), &contest_indices))
     })?;
-    redacted.warn(take);
+    redacted.warn(sink);
     for (contest, cells) in contests.iter_mut().zip(&cells) {
         cells.set_vote_limits(contest);
     }
-    take.end(&sheet, &contests)
+    sink.end(&sheet, &contests)
 }
 
 /// Groups `columns` into contests by their headers, with a reader for each. The first column must have a header.
@@ -326,13 +333,13 @@ impl NameColumns {
                 continue;
             }
             column.is_confirmed = true;
-            let of_column = column.rank.unwrap_or(1);
+            let column_rank = column.rank.unwrap_or(1);
             let cell = text(cell);
             let whole = self.separator.is_none().then_some(cell);
             let parts = self.separator.into_iter().flat_map(|separator| cell.split(separator));
             let names = whole.into_iter().chain(parts.map(str::trim).filter(|name| !name.is_empty()));
-            for (rank, name) in (of_column..).zip(names) {
-                let rank = if self.in_order { rank } else { of_column };
+            for (rank, name) in (column_rank..).zip(names) {
+                let rank = if self.in_order { rank } else { column_rank };
                 let meaning = self.known.get(name.as_bytes()).copied().unwrap_or_else(|| self.learn(contest, name));
                 is_on_ballot |= !matches!(meaning, CellMeaning::NoChoice(NoChoice::NotOnBallot));
                 if matches!(meaning, CellMeaning::NoChoice(NoChoice::Overvote)) {

@@ -11,7 +11,7 @@ use saylau_sources::opening::{self, Members, OpenSettings, Opened, Stamp};
 use saylau_tally::finding::ReadAs;
 use saylau_tally::sort::CompactSort;
 
-use super::ballot::Take;
+use super::ballot::BallotSink;
 use super::position::TrackingReader;
 use super::{System, clear_ballot};
 use crate::readers::unpacked::read_file;
@@ -30,10 +30,10 @@ pub(crate) struct ExportInput {
 }
 
 impl ExportInput {
-    /// Opens the file as text, to be hashed only if `take` needs its digest.
-    pub(crate) fn open(&mut self, wanted: &OpenSettings, take: &dyn Take) -> Result<Opened, Error> {
+    /// Opens the file as text, to be hashed only if `sink` needs its digest.
+    pub(crate) fn open(&mut self, wanted: &OpenSettings, sink: &dyn BallotSink) -> Result<Opened, Error> {
         let opened = self.opened.take().map_or_else(|| self.path.stream_to_count(&self.name, wanted), Ok)?;
-        if !take.needs_digest() {
+        if !sink.needs_digest() {
             opened.stamp.skip_digest();
         }
         Ok(opened)

@@ -11,7 +11,7 @@ use saylau_sources::reason::Reason;
 use saylau_sources::sheet::{Row, Sheet, text};
 use saylau_tally::finding::Code;
 
-use super::ballot::{Answer, Ballot, Choice, Contest, ContestRegistry, Marks, Take, Verdict, Vote, folded};
+use super::ballot::{Answer, Ballot, BallotSink, Choice, Contest, ContestRegistry, Marks, Verdict, Vote, folded};
 use super::describe::WRITE_IN;
 use super::export::finish_file;
 use super::lists::is_ballot_row;
@@ -23,59 +23,59 @@ use super::{ExportInput, table};
 /// The highest score or rank accepted in a cell. No real ballot has more.
 const MAX_SCORE_OR_RANK: u64 = 1000;
 
-/// Streams the responses in `file` to `take` as ballots, and returns the file's digest.
+/// Streams the responses in `file` to `sink` as ballots, and returns the file's digest.
 pub(crate) fn read(
     file: &mut ExportInput,
     wanted: &OpenSettings,
     form: &Form,
-    take: &mut dyn Take,
+    sink: &mut dyn BallotSink,
 ) -> Result<ReadFile, Error> {
-    let Opened { text, read_as, stamp } = file.open(wanted, take)?;
+    let Opened { text, read_as, stamp } = file.open(wanted, sink)?;
     let (first, rest) = Rows::open(&file.name, text, form.delimiter, read_as.clone())?;
     if form.keep == Some(Keep::Together) {
         let whole = rest.read_all(&first, wanted)?;
-        let (mut sheet, mut reader) = FormReader::open(&whole, form, take.has_all_contests())?;
+        let (mut sheet, mut reader) = FormReader::open(&whole, form, sink.has_all_contests())?;
         let mut ballots = reader.merge_by_voter(sheet.clone())?;
-        take.begin(&sheet, &[])?;
+        sink.begin(&sheet, &[])?;
         while let Some(row) = sheet.next_row()? {
             let answers = if row.malformed.is_some() { Some(Vec::new()) } else { ballots.remove(&row.place.start) };
             answers
-                .map_or(Ok(()), |answers| emit_ballot(form, (&row, 1), &reader.registry.contests, &answers, take))?;
+                .map_or(Ok(()), |answers| emit_ballot(form, (&row, 1), &reader.registry.contests, &answers, sink))?;
         }
-        take.end(&sheet, &reader.registry.contests)?;
+        sink.end(&sheet, &reader.registry.contests)?;
     } else {
-        let (mut sheet, mut reader) = FormReader::open(&first, form, take.has_all_contests())?;
+        let (mut sheet, mut reader) = FormReader::open(&first, form, sink.has_all_contests())?;
         let mut cache = AnswerCache::new(form.questions.iter().flat_map(Question::positions));
-        take.begin(&sheet, &[])?;
+        sink.begin(&sheet, &[])?;
         let own = OwnCells::new(form, &reader.header);
         let markers = form.not_ballots.iter().map(|marker| marker.column.0);
         let weight = form.weight.map(|weight| weight.column.0).filter(|_| own.weight_column().is_none());
         let (needed, rest) = (markers.chain(weight).collect::<Vec<_>>(), rest.with_own_cells(own));
-        rest.read(&mut sheet, (cache.columns(), &needed), take, |row: &Row, take: &mut dyn Take| {
+        rest.read(&mut sheet, (cache.columns(), &needed), sink, |row: &Row, sink: &mut dyn BallotSink| {
             if !reader.is_ballot(row) {
                 return Ok(false);
             }
             let answers = cache.answers(row, |answers| reader.answers(row, answers));
-            emit_ballot(form, (row, 1), &reader.registry.contests, answers, take)?;
+            emit_ballot(form, (row, 1), &reader.registry.contests, answers, sink)?;
             // Do not cache a row of numbers: with another first cell it could be a totals row.
             Ok(!form.questions.iter().any(|question| has_numbers_for_names(question, row)))
         })?;
-        take.end(&sheet, &reader.registry.contests)?;
+        sink.end(&sheet, &reader.registry.contests)?;
     }
     finish_file(&stamp, read_as)
 }
 
-/// Passes the ballots of `groups` to `take`. `table` has the header of the form, and a row for each group. Returns
+/// Passes the ballots of `groups` to `sink`. `table` has the header of the form, and a row for each group. Returns
 /// `false` if the rows of some group have to be read one by one.
 pub(crate) fn read_groups(
     table: &Bytes,
     (grouping, groups): (&Grouping, &[Group]),
     form: &Form,
-    take: &mut dyn Take,
+    sink: &mut dyn BallotSink,
 ) -> Result<bool, Error> {
-    let (mut sheet, mut reader) = FormReader::open(table, form, take.has_all_contests())?;
-    take.begin(&sheet, &[])?;
-    let Some(needs) = take.needs() else { return Ok(false) };
+    let (mut sheet, mut reader) = FormReader::open(table, form, sink.has_all_contests())?;
+    sink.begin(&sheet, &[])?;
+    let Some(needs) = sink.needs() else { return Ok(false) };
     let asked = || form.questions.iter().flat_map(Question::positions);
     let mut read = asked().chain(needs.columns).chain(form.not_ballots.iter().map(|marker| marker.column.0));
     let is_replaced =
@@ -97,22 +97,22 @@ pub(crate) fn read_groups(
             return Ok(false);
         }
         let answers = cache.answers(&row, |answers| reader.answers(&row, answers));
-        emit_ballot(form, (&row, group.units), &reader.registry.contests, answers, take)?;
-        if !take.repeat(group.rows - 1) {
+        emit_ballot(form, (&row, group.units), &reader.registry.contests, answers, sink)?;
+        if !sink.repeat(group.rows - 1) {
             return Ok(false);
         }
     }
-    take.end(&sheet, &reader.registry.contests)?;
+    sink.end(&sheet, &reader.registry.contests)?;
     Ok(sheet.next_row()?.is_none())
 }
 
-/// Passes a row's ballot to `take` the given number of times, weighted by the form's weight column if it has one.
+/// Passes a row's ballot to `sink` the given number of times, weighted by the form's weight column if it has one.
 fn emit_ballot(
     form: &Form,
     (row, copies): (&Row, u64),
     contests: &[Contest],
     answers: &[Answer],
-    take: &mut dyn Take,
+    sink: &mut dyn BallotSink,
 ) -> Result<(), Error> {
     let times = form.weight.map_or(Ok(1), |weight| {
         let cell = text(row.cell(weight.column.0));
@@ -120,7 +120,7 @@ fn emit_ballot(
     });
     // An absent voter may have no weight.
     let answers = if answers.is_empty() { Ok(answers) } else { times.clone().map(|_| answers) };
-    take.ballot(contests, &Ballot::in_table(row, times.unwrap_or(0).saturating_mul(copies), answers))
+    sink.ballot(contests, &Ballot::in_table(row, times.unwrap_or(0).saturating_mul(copies), answers))
 }
 
 /// Whether `row` has a whole number in every column of a question that expects names, as a hand-made total does.

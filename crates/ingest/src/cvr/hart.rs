@@ -10,7 +10,7 @@ use serde::Deserialize;
 use serde::de::IgnoredAny;
 use serde_json::{Map, Value};
 
-use super::ballot::{Answer, Ballot, Choice, Contest, ContestRegistry, Marks, Take, Verdict, Vote, folded};
+use super::ballot::{Answer, Ballot, BallotSink, Choice, Contest, ContestRegistry, Marks, Verdict, Vote, folded};
 use super::export::Parts;
 use super::position::Position;
 use super::{begin_records, header_only_file, row_place, xml};
@@ -91,10 +91,10 @@ struct WriteIn {
     write_in_data_status: String,
 }
 
-/// Streams the ballots of a Hart Verity export to `take`.
-pub(crate) fn read(parts: &mut Parts, take: &mut dyn Take) -> Result<(), Error> {
+/// Streams the ballots of a Hart Verity export to `sink`.
+pub(crate) fn read(parts: &mut Parts, sink: &mut dyn BallotSink) -> Result<(), Error> {
     let header = header_only_file(parts.name(0), &MEMBERS);
-    let sheet = begin_records(&header, take)?;
+    let sheet = begin_records(&header, sink)?;
     let mut registry = ContestRegistry::default();
     for part in 0..parts.len() {
         // Skip the write-in images and signature files stored next to the ballots.
@@ -120,9 +120,9 @@ pub(crate) fn read(parts: &mut Parts, take: &mut dyn Take) -> Result<(), Error> 
         // A provisional ballot counts only if its voter is found eligible, which the record does not say.
         let provisional = !cvr.provisional_code.is_empty();
         let answers = if provisional { Err(Reason::new(Code::NotAdjudicated)) } else { Ok(answers.as_slice()) };
-        take.ballot(&registry.contests, &Ballot { file, row: &row, column: None, times: 1, answers })?;
+        sink.ballot(&registry.contests, &Ballot { file, row: &row, column: None, times: 1, answers })?;
     }
-    take.end(&sheet, &registry.contests)
+    sink.end(&sheet, &registry.contests)
 }
 
 /// Converts a ballot's marks in one contest, registering the contest and its choices if they are new.

@@ -14,17 +14,17 @@ use super::export::{Failure, Parts};
 use super::position::Position;
 use saylau_sources::error::Error;
 
-/// Deserializes each element of the array under the top-level key `member` of a part, and passes it to `take` with its
+/// Deserializes each element of the array under the top-level key `member` of a part, and passes it to `visit` with its
 /// position. After a syntax error, reparses the part to locate the error.
 pub(crate) fn for_each_element<T: DeserializeOwned>(
     parts: &mut Parts,
     part: usize,
     member: &'static str,
-    take: &mut dyn FnMut(T, Position) -> Result<(), Error>,
+    visit: &mut dyn FnMut(T, Position) -> Result<(), Error>,
 ) -> Result<(), Error> {
     let mut is_malformed = false;
     let read = parts.parse(part, |reader| {
-        let read = elements::for_each_element(reader, member, take);
+        let read = elements::for_each_element(reader, member, visit);
         is_malformed = matches!(read, Err(Failure::Malformed(_)));
         read
     });

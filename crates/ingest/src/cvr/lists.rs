@@ -7,7 +7,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, folded};
+use super::ballot::{Answer, Ballot, BallotSink, Choice, Contest, Marks, folded};
 use super::boxes::{self, Marked, are_typos};
 use super::ess::NameColumns;
 use super::rows::{AnswerCache, Rows};
@@ -241,7 +241,7 @@ impl<'r> Sample<'r> {
         let alone =
             named.len() > 1 && named.len() == titled && named.iter().all(is_title) && self.ballots.len() >= MIN_BALLOTS;
         // Tables of stations or candidates can have yes/no columns too.
-        let of_others = |column: usize| {
+        let describes_others = |column: usize| {
             let name = &self.header[column];
             is_in_word_list(name, "station") || (is_choice_header(name) && !named.contains(&column))
         };
@@ -251,7 +251,7 @@ impl<'r> Sample<'r> {
             || named.iter().any(|&column| self.header[column].ends_with('?'))
             || alone
             || named.iter().any(|&column| is_choice_header(&self.header[column]) && self.separator(column) == Some(";"))
-            || (answered() && !(0..self.header.len()).any(of_others))
+            || (answered() && !(0..self.header.len()).any(describes_others))
     }
 
     /// The indices of the mark columns, each of which belongs to one candidate. `free` indexes the non-metadata
@@ -274,27 +274,27 @@ impl<'r> Sample<'r> {
         for contest in free.iter().filter_map(|&column| contest(column)) {
             *columns_of.entry(contest).or_default() += 1;
         }
-        let (of_contests, others): (Vec<usize>, Vec<usize>) = all.into_iter().partition(|&column| {
+        let (contest_indices, others): (Vec<usize>, Vec<usize>) = all.into_iter().partition(|&column| {
             contest(column).is_some_and(|contest| {
                 self.candidates.is_some() || self.header[column].contains("||") || columns_of[contest] > 1
             })
         });
         if others.len() < 2 {
-            return of_contests;
+            return contest_indices;
         }
         // "Yes" is an answer rather than a tick if others answer "no", or if no cell is left empty.
         let says = |column: usize, wanted: bool| {
             self.cells(column).any(|cell| is_answer(cell) && is_marked(cell) == Some(wanted))
         };
         let answers = free.iter().any(|&column| {
-            !of_contests.contains(&column)
+            !contest_indices.contains(&column)
                 && (says(column, false) || self.cells(column).any(|cell| is_answer(cell) && is_marked(cell).is_none()))
         }) || others
             .iter()
             .any(|&column| says(column, true) && self.cells(column).count() == self.ballots.len());
         let is_box = |column: &usize| !answers || !self.cells(*column).any(is_answer);
         let boxes: Vec<usize> = others.into_iter().filter(is_box).collect();
-        if boxes.len() < 2 { of_contests } else { [of_contests, boxes].concat() }
+        if boxes.len() < 2 { contest_indices } else { [contest_indices, boxes].concat() }
     }
 
     /// Whether `column` mostly holds a few repeating texts, as candidate names and answers do but voters' names do not.
@@ -303,11 +303,11 @@ impl<'r> Sample<'r> {
         let texts: BTreeSet<String> = cells().map(str::to_lowercase).collect();
         let written = cells().count();
         // A local contest may be on too few ballots to repeat, but a CVR number shows that these are ballots.
-        let of_system = || self.header.iter().any(|name| is_in_word_list(name, "cvr"));
+        let has_cvr_number = || self.header.iter().any(|name| is_in_word_list(name, "cvr"));
         let few =
             if written < SMALL_SAMPLE { texts.len() < written } else { texts.len() * MIN_MEAN_REPEATS <= written };
         written * 2 > self.cells(column).count()
-            && (few || self.separator(column).is_some() || (written * 2 <= self.ballots.len() && of_system()))
+            && (few || self.separator(column).is_some() || (written * 2 <= self.ballots.len() && has_cvr_number()))
     }
 
     /// Whether the list is plain: apart from ballot numbers and places, it has only standard marks (`0`, `1`, `x`) or
@@ -361,11 +361,11 @@ impl<'r> Sample<'r> {
             }
         }
         // An abstention is a blank ballot in a contest between people, but an answer to a question.
-        let of_people = spellings.values().flat_map(BTreeMap::keys).any(|name| !is_answer(name));
+        let has_people = spellings.values().flat_map(BTreeMap::keys).any(|name| !is_answer(name));
         let alone: BTreeSet<String> = spellings.keys().cloned().collect();
         spellings.retain(|name, _| ess::split_tie(name, |part| alone.contains(part)).is_none());
         for written in spellings.into_values() {
-            if of_people && written.keys().all(|name| is_abstention(name)) {
+            if has_people && written.keys().all(|name| is_abstention(name)) {
                 for name in written.keys() {
                     cells.treat_as_blank(name);
                 }
@@ -423,29 +423,29 @@ fn is_capitalised(text: &str) -> bool {
     text.starts_with(char::is_uppercase) && text.chars().any(char::is_lowercase)
 }
 
-/// Streams the ballots of a list with the detected layout to `take`.
-pub(crate) fn read(list: ListLayout, mut sheet: Sheet, rest: Rows, take: &mut dyn Take) -> Result<(), Error> {
+/// Streams the ballots of a list with the detected layout to `sink`.
+pub(crate) fn read(list: ListLayout, mut sheet: Sheet, rest: Rows, sink: &mut dyn BallotSink) -> Result<(), Error> {
     let ListLayout { columns: MarkLayout { members, mut contests, marks }, answers, checkbox_contests, above, .. } =
         list;
-    let of_names = contests.len();
+    let first_named = contests.len();
     let (named, mut cells): (Vec<Contest>, Vec<NameColumns>) = answers.into_iter().unzip();
     contests.extend(named);
     // A list's only contest is on every ballot, so an empty cell is a blank vote.
-    let (only, has_all_contests) = (contests.len() == 1, take.has_all_contests());
-    take.begin(&sheet, &members)?;
+    let (only, has_all_contests) = (contests.len() == 1, sink.has_all_contests());
+    sink.begin(&sheet, &members)?;
     let mut most = vec![0; marks.len()];
-    let of_marks = marks.iter().flatten().map(|mark| mark.column);
-    let mut cache = AnswerCache::new(of_marks.chain(cells.iter().flat_map(NameColumns::positions)));
-    rest.read(&mut sheet, (cache.columns(), &[]), take, |row: &Row, take: &mut dyn Take| {
+    let mark_indices = marks.iter().flatten().map(|mark| mark.column);
+    let mut cache = AnswerCache::new(mark_indices.chain(cells.iter().flat_map(NameColumns::positions)));
+    rest.read(&mut sheet, (cache.columns(), &[]), sink, |row: &Row, sink: &mut dyn BallotSink| {
         let is_one = is_ballot_row(row) && !above.iter().any(|header| is_header(row, header));
-        if !is_one || is_candidate_total(row, &contests[of_names..], &cells) {
+        if !is_one || is_candidate_total(row, &contests[first_named..], &cells) {
             return Ok(false);
         }
         let answers = cache.answers(row, |all| {
             for (at, marks) in marks.iter().enumerate() {
                 all.extend(read_answer(at, &contests[at], marks, row));
             }
-            for (at, cells) in (of_names..).zip(&mut cells) {
+            for (at, cells) in (first_named..).zip(&mut cells) {
                 all.extend(cells.marks(&mut contests[at], row).map(|marks| Answer { contest: at, marks: Ok(marks) }));
             }
             for answer in &*all {
@@ -462,18 +462,18 @@ pub(crate) fn read(list: ListLayout, mut sheet: Sheet, rest: Rows, take: &mut dy
                 }
             }
         });
-        take.ballot(&contests, &Ballot::in_table(row, 1, Ok(answers)))?;
+        sink.ballot(&contests, &Ballot::in_table(row, 1, Ok(answers)))?;
         // Do not cache a row with a number: with another first cell it could be a totals row.
         Ok(!cells.iter().any(|cells| has_number(row, cells)))
     })?;
-    for (contest, cells) in contests[of_names..].iter_mut().zip(&cells) {
+    for (contest, cells) in contests[first_named..].iter_mut().zip(&cells) {
         cells.set_vote_limits(contest);
     }
     for (contest, most) in contests.iter_mut().zip(most).filter(|(contest, _)| checkbox_contests.contains(&contest.id))
     {
         contest.votes_found = Some(most as u64).filter(|most| *most > 1);
     }
-    take.end(&sheet, &contests)
+    sink.end(&sheet, &contests)
 }
 
 /// Whether `row` is a hand-made total for one candidate, such as `Jane Doe,5`.

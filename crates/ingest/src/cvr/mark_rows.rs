@@ -5,7 +5,7 @@
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 
-use super::ballot::{Answer, Ballot, Choice, Contest, ContestRegistry, Marks, Take, Verdict, Vote, folded};
+use super::ballot::{Answer, Ballot, BallotSink, Choice, Contest, ContestRegistry, Marks, Verdict, Vote, folded};
 use super::lists::DEFAULT_CONTEST;
 use super::words::{NoChoice, is_choice_header, is_in_word_list, is_marked, is_voter_header, no_choice};
 use crate::cvr::table::is_header;
@@ -122,11 +122,11 @@ impl BallotCollector {
     }
 }
 
-/// Passes the table's ballots to `take` in two passes: one collects the marks, and one emits each ballot at its first
+/// Passes the table's ballots to `sink` in two passes: one collects the marks, and one emits each ballot at its first
 /// row.
-pub(crate) fn read(columns: &LongLayout, mut sheet: Sheet, take: &mut dyn Take) -> Result<(), Error> {
+pub(crate) fn read(columns: &LongLayout, mut sheet: Sheet, sink: &mut dyn BallotSink) -> Result<(), Error> {
     let (mut marks, mut collector) = (sheet.clone(), BallotCollector::default());
-    let header = take.flags().skips_repeated_headers.then(|| marks.headers().to_vec());
+    let header = sink.flags().skips_repeated_headers.then(|| marks.headers().to_vec());
     let mut at = 0;
     while let Some(row) = marks.next_row()? {
         if row.malformed.is_none() && !header.as_ref().is_some_and(|header| is_header(&row, header)) {
@@ -140,7 +140,7 @@ pub(crate) fn read(columns: &LongLayout, mut sheet: Sheet, take: &mut dyn Take) 
         contest.votes_found = most.filter(|most| *most > 1 && !contest.ranked);
     }
     let members: Vec<usize> = [columns.number, columns.station].into_iter().flatten().collect();
-    take.begin(&sheet, &members)?;
+    sink.begin(&sheet, &members)?;
     at = 0;
     while let Some(row) = sheet.next_row()? {
         let ballot = ballots.remove(&columns.ballot_key(&row, at));
@@ -151,7 +151,7 @@ pub(crate) fn read(columns: &LongLayout, mut sheet: Sheet, take: &mut dyn Take) 
         let answers =
             ballot.unwrap_or_default().into_iter().map(|(contest, marks)| Answer { contest, marks: Ok(marks) });
         let answers: Vec<Answer> = answers.collect();
-        take.ballot(&contests, &Ballot::in_table(&row, 1, Ok(&answers)))?;
+        sink.ballot(&contests, &Ballot::in_table(&row, 1, Ok(&answers)))?;
     }
-    take.end(&sheet, &contests)
+    sink.end(&sheet, &contests)
 }

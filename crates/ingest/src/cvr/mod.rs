@@ -1,6 +1,6 @@
 //! Reads cast vote records (CVRs), the ballot-by-ballot exports of voting systems, from CSV, JSON, XML or an archive,
 //! and detects the format from the content, not the file name. It streams each ballot, with its origin and its marks,
-//! to a [`ballot::Take`], and leaves it to that consumer to decide whether the marks are a valid vote. Begin with
+//! to a [`ballot::BallotSink`], and leaves it to that consumer to decide whether the marks are a valid vote. Begin with
 //! [`read_by`], which dispatches to one module per format, or with [`describe::survey`], which lists the contests of an
 //! export.
 
@@ -40,7 +40,7 @@ use saylau_sources::form::Form;
 use saylau_sources::opening::{self, OpenSettings, Opened, explain};
 use saylau_sources::sheet::{RowPlace, Shape, Sheet};
 
-use self::ballot::Take;
+use self::ballot::BallotSink;
 pub(crate) use self::export::{ExportInput, sets_of};
 use self::export::{Parts, finish_file, is_archive, is_lookup_table};
 use self::position::Position;
@@ -93,7 +93,7 @@ impl System {
 /// Returns `true` if `head`, the start of the file `name`, is BLT or in the format of a vendor of voting systems.
 pub(crate) fn is_export(name: &str, head: &[u8]) -> bool {
     let text = String::from_utf8_lossy(head);
-    export::detect_system(name, &text).is_some() || blt::is_blt(&text) || table::is_of_vendor(head)
+    export::detect_system(name, &text).is_some() || blt::is_blt(&text) || table::has_vendor_header(head)
 }
 
 /// How many leading bytes are searched for the `{` or `<` that distinguishes JSON and XML from a table.
@@ -102,7 +102,7 @@ const NOTATION_BYTES: usize = 64;
 /// How many bytes at the start of a file are sampled to detect its format.
 const SAMPLE_BYTES: usize = 256 << 10;
 
-/// Streams the ballots of an export, or of a `form`, to `take`. Returns the detected system and the digests of the
+/// Streams the ballots of an export, or of a `form`, to `sink`. Returns the detected system and the digests of the
 /// files read, or `None` if the files are not cast vote records.
 ///
 /// `blank_without` applies to NIST files, when a record omits a contest: `true` means that the voter left the contest
@@ -112,32 +112,32 @@ pub(crate) fn read_by(
     mut files: Vec<ExportInput>,
     wanted: &OpenSettings,
     blank_without: Option<bool>,
-    take: &mut dyn Take,
+    sink: &mut dyn BallotSink,
 ) -> Result<Option<(System, Vec<ReadFile>)>, Error> {
     if let (Some(form), [file]) = (form, files.as_mut_slice()) {
-        return Ok(Some((System::List, vec![form::read(file, wanted, form, take)?])));
+        return Ok(Some((System::List, vec![form::read(file, wanted, form, sink)?])));
     }
     if files.len() > 1 && is_lookup_table(&files[1]) {
         let beside = files.split_off(1);
-        let Some((system, mut ballots)) = read_by(None, files, wanted, blank_without, take)? else { return Ok(None) };
+        let Some((system, mut ballots)) = read_by(None, files, wanted, blank_without, sink)? else { return Ok(None) };
         ballots.extend(Parts::open(&beside, wanted)?.finish()?);
         return Ok(Some((system, ballots)));
     }
     if let [file] = files.as_mut_slice()
         && !is_archive(file, wanted)?
     {
-        let Opened { mut text, read_as, stamp } = file.open(wanted, take)?;
+        let Opened { mut text, read_as, stamp } = file.open(wanted, sink)?;
         let mut head = Vec::new();
         (&mut text).take(SAMPLE_BYTES as u64).read_to_end(&mut head).map_err(|error| explain(&file.name, error))?;
         let start = String::from_utf8_lossy(&head[..head.len().min(NOTATION_BYTES)]);
         if !start.trim_start_matches('\u{feff}').trim().starts_with(['{', '<']) {
             let system = if blt::is_blt(&String::from_utf8_lossy(&head)) {
-                blt::read(&file.name, &opening::read_whole(&file.name, head.chain(text), wanted)?, take)?;
+                blt::read(&file.name, &opening::read_whole(&file.name, head.chain(text), wanted)?, sink)?;
                 System::Blt
             } else {
                 let Some((system, separator)) = table::recognise(&head) else { return Ok(None) };
                 let (first, rest) = Rows::open(&file.name, head.chain(text), separator, read_as.clone())?;
-                table::read(system, separator, &first, rest, wanted, take)?;
+                table::read(system, separator, &first, rest, wanted, sink)?;
                 system
             };
             return Ok(Some((system, vec![finish_file(&stamp, read_as)?])));
@@ -149,15 +149,15 @@ pub(crate) fn read_by(
         None if parts.is_archive() => {
             let Some((system, separator, content)) = table::concatenate(&mut parts, wanted)? else { return Ok(None) };
             let (first, rest) = Rows::open(&files[0].name, content.as_slice(), separator, None)?;
-            table::read(system, separator, &first, rest, wanted, take)?;
+            table::read(system, separator, &first, rest, wanted, sink)?;
             return Ok(Some((system, parts.finish()?)));
         }
         None => System::Nist,
     };
     match system {
-        System::Hart => hart::read(&mut parts, take)?,
-        System::DominionJson => dominion_json::read(&mut parts, take)?,
-        _ => nist::read(&mut parts, blank_without, take)?,
+        System::Hart => hart::read(&mut parts, sink)?,
+        System::DominionJson => dominion_json::read(&mut parts, sink)?,
+        _ => nist::read(&mut parts, blank_without, sink)?,
     }
     Ok(Some((system, parts.finish()?)))
 }
@@ -168,10 +168,10 @@ fn header_only_file(path: &str, members: &[&str]) -> Bytes {
     Bytes { path: path.to_owned(), content, ..Bytes::default() }
 }
 
-/// Opens a [`header_only_file`] and announces all its columns to `take` as origin columns.
-fn begin_records<'h>(header: &'h Bytes, take: &mut dyn Take) -> Result<Sheet<'h>, Error> {
+/// Opens a [`header_only_file`] and announces all its columns to `sink` as origin columns.
+fn begin_records<'h>(header: &'h Bytes, sink: &mut dyn BallotSink) -> Result<Sheet<'h>, Error> {
     let sheet = Sheet::open(header, Shape { delimiter: b',', header_rows: 1 })?;
-    take.begin(&sheet, &(0..sheet.headers().len()).collect::<Vec<_>>())?;
+    sink.begin(&sheet, &(0..sheet.headers().len()).collect::<Vec<_>>())?;
     Ok(sheet)
 }
 

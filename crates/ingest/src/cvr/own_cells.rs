@@ -43,7 +43,7 @@ impl OwnCells {
     }
 
     /// Adapts the columns to a consumer with these `needs`.
-    pub(crate) fn fitted(&self, needs: &Needs) -> Self {
+    pub(crate) fn adapted(&self, needs: &Needs) -> Self {
         Self { key_prefix: needs.voter_prefix, ..self.clone() }
     }
 

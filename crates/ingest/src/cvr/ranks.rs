@@ -89,7 +89,7 @@ pub(crate) fn parse_rank(cell: &str) -> Option<u64> {
 
 /// Whether `word` is one that accompanies a rank's number, such as `choice` or `preference`.
 pub(crate) fn is_rank_word(word: &str) -> bool {
-    ["choice", "rank", "ranking", "preference"].iter().any(|of_ranks| word.eq_ignore_ascii_case(of_ranks))
+    ["choice", "rank", "ranking", "preference"].iter().any(|known| word.eq_ignore_ascii_case(known))
 }
 
 /// Parses an English ordinal such as `2nd` or `Second`.

@@ -3,7 +3,7 @@
 use saylau_i18n::message::msg;
 use saylau_sources::sheet::{Row, text};
 
-use super::ballot::Take;
+use super::ballot::BallotSink;
 use super::words::has_redaction_word;
 
 /// The most characters of a redacted cell that the warning quotes.
@@ -55,10 +55,10 @@ impl RedactedBallots {
     }
 
     /// Warns the consumer if any ballot had redacted cells.
-    pub(crate) fn warn(self, take: &mut dyn Take) {
+    pub(crate) fn warn(self, sink: &mut dyn BallotSink) {
         let Self { ballots, example } = self;
         if ballots > 0 {
-            take.doubt(msg!("cvr-redacted-cells", ballots, example));
+            sink.doubt(msg!("cvr-redacted-cells", ballots, example));
         }
     }
 }

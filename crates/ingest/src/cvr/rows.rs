@@ -13,7 +13,7 @@ use saylau_sources::sheet::{Row, Sheet};
 use saylau_tally::finding::ReadAs;
 
 use super::alike::{Block, RowCache, RowReader, RowSplitter};
-use super::ballot::{Answer, Take};
+use super::ballot::{Answer, BallotSink};
 use super::key_ids::KeyIds;
 use super::own_cells::OwnCells;
 
@@ -90,13 +90,13 @@ impl<'t> Rows<'t> {
         mut self,
         sheet: &mut Sheet,
         (marks, needed): ((usize, usize), &[usize]),
-        take: &mut dyn Take,
+        sink: &mut dyn BallotSink,
         mut read: impl RowReader,
     ) -> Result<(), Error> {
-        read_remaining(sheet, take, &mut read)?;
-        let splitter = take.needs().zip(sheet.width()).and_then(|(mut needs, width)| {
+        read_remaining(sheet, sink, &mut read)?;
+        let splitter = sink.needs().zip(sheet.width()).and_then(|(mut needs, width)| {
             needs.columns.extend_from_slice(needed);
-            RowSplitter::new(self.separator, width, marks, &needs, self.own.fitted(&needs))
+            RowSplitter::new(self.separator, width, marks, &needs, self.own.adapted(&needs))
         });
         let blocks = || std::iter::repeat_with(Block::default).take(2 * rayon::current_num_threads()).collect();
         let (mut now, mut next): (Vec<Block>, Vec<Block>) = (blocks(), blocks());
@@ -112,9 +112,9 @@ impl<'t> Rows<'t> {
                 now.iter().filter(|block| !block.text.is_empty()).try_for_each(|block| {
                     sheet.read_block(&block.text, |sheet| {
                         splitter.iter().try_for_each(|splitter| {
-                            row_cache.count_block((splitter, known), block, sheet, take, &mut read)
+                            row_cache.count_block((splitter, known), block, sheet, sink, &mut read)
                         })?;
-                        read_remaining(sheet, take, &mut read)
+                        read_remaining(sheet, sink, &mut read)
                     })
                 })
             })?;
@@ -148,12 +148,12 @@ impl<'t> Rows<'t> {
     }
 }
 
-/// Calls `read` on each remaining row of `sheet`, then tells `take` that the sheet's text is about to be discarded.
-fn read_remaining(sheet: &mut Sheet, take: &mut dyn Take, read: &mut impl RowReader) -> Result<(), Error> {
+/// Calls `read` on each remaining row of `sheet`, then tells `sink` that the sheet's text is about to be discarded.
+fn read_remaining(sheet: &mut Sheet, sink: &mut dyn BallotSink, read: &mut impl RowReader) -> Result<(), Error> {
     while let Some(row) = sheet.next_row()? {
-        read(&row, take)?;
+        read(&row, sink)?;
     }
-    take.leave(sheet);
+    sink.end_block(sheet);
     Ok(())
 }
 

@@ -120,7 +120,7 @@ impl SumsBuilder {
     }
 
     /// Adds a ballot from the place and paper cached by [`Self::remember`].
-    pub(crate) fn again(&mut self, row: &CachedRow) {
+    pub(crate) fn count_cached(&mut self, row: &CachedRow) {
         let (place, times) = self.known_places[row.place];
         self.sums.places[place]
             .add_ballot(&self.known_votes[self.known_papers[row.paper].clone()], row.weight.unwrap_or(times));

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use csv::{ByteRecord, ReaderBuilder};
 
-use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Vote};
+use super::ballot::{Answer, Ballot, BallotSink, Choice, Contest, Marks, Vote};
 use super::dominion_csv::{self, Header};
 use super::export::Parts;
 use super::redaction::{RedactedBallots, RedactionRule};
@@ -57,15 +57,15 @@ pub(crate) fn recognise(head: &[u8]) -> Option<(System, u8)> {
 }
 
 /// Whether a table has the headers that Dominion, Clear Ballot or ES&S write.
-pub(crate) fn is_of_vendor(head: &[u8]) -> bool {
+pub(crate) fn has_vendor_header(head: &[u8]) -> bool {
     SEPARATORS.into_iter().any(|separator| {
         let header = parse_rows(head, separator, dominion_csv::MAX_HEADER_ROWS);
         let table = &header[count_title_rows(&header)..];
-        let is_of_ess =
+        let is_ess_header =
             |name: &String| ["cast vote record", "ballot style"].iter().any(|own| name.eq_ignore_ascii_case(own));
         dominion_csv::parse_header(&header).is_some()
             || clear_ballot::detect_layout(table).is_some()
-            || (table.iter().take(1).flatten().any(is_of_ess)
+            || (table.iter().take(1).flatten().any(is_ess_header)
                 && ess::is_ess_table(table, || parse_rows(head, separator, usize::MAX)))
     })
 }
@@ -104,8 +104,8 @@ fn clean_cell(cell: &str) -> &str {
 
 /// The number of title and header rows before the first ballot, given a table's `first` rows.
 fn count_header_rows(system: System, first: &[Vec<String>]) -> usize {
-    let of_dominion = (system == System::DominionCsv).then(|| dominion_csv::parse_header(first)).flatten();
-    of_dominion.map_or_else(|| count_title_rows(first) + 1, |header| header.rows)
+    let dominion = (system == System::DominionCsv).then(|| dominion_csv::parse_header(first)).flatten();
+    dominion.map_or_else(|| count_title_rows(first) + 1, |header| header.rows)
 }
 
 /// Concatenates an archive's per-batch tables under one header, and returns the system, delimiter and text. Returns
@@ -196,7 +196,7 @@ pub(crate) fn open(bytes: &Bytes, separator: u8, header_rows: usize) -> Result<S
     Ok(Sheet::open(bytes, shape)?.with_cells(Cells::FormulaText))
 }
 
-/// Streams the ballots of a table in the format `system` to `take`. `bytes` is its first chunk and `rest` the
+/// Streams the ballots of a table in the format `system` to `sink`. `bytes` is its first chunk and `rest` the
 /// remainder.
 pub(crate) fn read(
     system: System,
@@ -204,7 +204,7 @@ pub(crate) fn read(
     bytes: &Bytes,
     rest: Rows,
     wanted: &OpenSettings,
-    take: &mut dyn Take,
+    sink: &mut dyn BallotSink,
 ) -> Result<(), Error> {
     let sample = sample_rows(&bytes.content, separator);
     check_header_width(&bytes.path, &sample)?;
@@ -216,12 +216,12 @@ pub(crate) fn read(
     if system == System::List {
         if let Some(columns) = mark_rows::detect_layout(&sample) {
             let whole = rest.read_all(bytes, wanted)?;
-            return mark_rows::read(&columns, open(&whole, separator, 1)?.with_headers(&sample[0], 1), take);
+            return mark_rows::read(&columns, open(&whole, separator, 1)?.with_headers(&sample[0], 1), sink);
         }
         let list = lists::detect_layout(&sample).ok_or_else(unknown)?;
         let names = pad_header(list.names.clone(), &sample[list.above.len()..]);
         let sheet = open(bytes, separator, list.above.len())?.with_headers(&names, 1);
-        return lists::read(list, sheet, rest, take);
+        return lists::read(list, sheet, rest, sink);
     }
     let (header_rows, names, columns) = match system {
         System::DominionCsv => {
@@ -236,31 +236,31 @@ pub(crate) fn read(
     let filled = names.iter().rposition(|name| !name.is_empty()).map_or(0, |last| last + 1);
     // Some programs drop trailing empty cells, so an ES&S row needs only its origin columns.
     let least = if system == System::Ess { ess::first_contest(&names).min(filled) } else { filled };
-    let of_marks: Vec<usize> =
+    let mark_indices: Vec<usize> =
         columns.iter().flat_map(|columns| columns.marks.iter().flatten()).map(|mark| mark.column).collect();
-    let least = of_marks.iter().map(|column| column + 1).fold(least, usize::max);
+    let least = mark_indices.iter().map(|column| column + 1).fold(least, usize::max);
     let mut sheet = open(bytes, separator, header_rows)?.with_headers(&names, least);
-    let Some(columns) = columns else { return ess::read(table, sheet, rest, take) };
-    take.begin(&sheet, &columns.members)?;
+    let Some(columns) = columns else { return ess::read(table, sheet, rest, sink) };
+    sink.begin(&sheet, &columns.members)?;
     let status = (system == System::ClearBallot).then(|| clear_ballot::StatusColumns::from_header(&names));
-    let mut cache = AnswerCache::new(of_marks.iter().copied());
+    let mut cache = AnswerCache::new(mark_indices.iter().copied());
     let has_ones = || {
         let is_one =
-            |row: &Vec<String>| of_marks.iter().any(|at| row.get(*at).is_some_and(|cell| cell.starts_with('1')));
+            |row: &Vec<String>| mark_indices.iter().any(|at| row.get(*at).is_some_and(|cell| cell.starts_with('1')));
         sample.iter().skip(header_rows).any(is_one)
     };
     let redaction =
-        (take.flags().detects_redaction && system != System::Qualtrics).then(|| RedactionRule { single_x: has_ones() });
+        (sink.flags().detects_redaction && system != System::Qualtrics).then(|| RedactionRule { single_x: has_ones() });
     let mut redacted = RedactedBallots::default();
     let needed: Vec<usize> = status.iter().flat_map(clear_ballot::StatusColumns::columns).collect();
-    rest.read(&mut sheet, (cache.columns(), &needed), take, |row: &Row, take: &mut dyn Take| {
+    rest.read(&mut sheet, (cache.columns(), &needed), sink, |row: &Row, sink: &mut dyn BallotSink| {
         if columns.members.first().is_some_and(|&number| is_total(row.cell(number))) {
             return Ok(false);
         }
         let unread = status.as_ref().is_some_and(|status| !status.is_readable(row));
         let mut give = |answers: &[Answer]| {
             let answers = if unread { Err(Reason::new(Code::NotAdjudicated)) } else { Ok(answers) };
-            take.ballot(&columns.contests, &Ballot::in_table(row, 1, answers))
+            sink.ballot(&columns.contests, &Ballot::in_table(row, 1, answers))
         };
         let all = columns.contests.iter().zip(&columns.marks).enumerate();
         if let Some(ballots) = columns.members.iter().find_map(|&member| merged_ballot_count(row.cell(member))) {
@@ -269,7 +269,7 @@ pub(crate) fn read(
                 .collect();
             return give(&sums).map(|()| false);
         }
-        let has_redaction = redacted.count(redaction, (row, 1), &of_marks);
+        let has_redaction = redacted.count(redaction, (row, 1), &mark_indices);
         let is_redacted =
             |mark: &MarkColumn| redaction.is_some_and(|redaction| redaction.is_redacted(row.cell(mark.column)));
         give(cache.answers(row, |found| {
@@ -282,8 +282,8 @@ pub(crate) fn read(
         }))?;
         Ok(!has_redaction)
     })?;
-    redacted.warn(take);
-    take.end(&sheet, &columns.contests)
+    redacted.warn(sink);
+    sink.end(&sheet, &columns.contests)
 }
 
 /// The layout of a table with mark columns: its origin columns, its contests, and each contest's mark columns.

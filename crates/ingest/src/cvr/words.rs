@@ -27,7 +27,7 @@ pub(crate) fn no_choice(cell: &str) -> Option<NoChoice> {
     if cell.is_empty() {
         return Some(NoChoice::NotOnBallot);
     }
-    if is_hidden(cell) {
+    if is_masked(cell) {
         return Some(NoChoice::Undervote);
     }
     match normalised(cell).as_str() {
@@ -39,7 +39,7 @@ pub(crate) fn no_choice(cell: &str) -> Option<NoChoice> {
 }
 
 /// Whether `cell` is redacted: only symbols such as `***`, or a word such as `Redacted`.
-pub(crate) fn is_hidden(cell: &str) -> bool {
+pub(crate) fn is_masked(cell: &str) -> bool {
     if cell.starts_with(|c: char| c.is_ascii_digit()) {
         return false;
     }

@@ -64,13 +64,13 @@ pub(crate) fn deserialize<T: DeserializeOwned>(value: Value) -> Result<T, Failur
 /// A callback that receives a child of the root element: its name, JSON value and position.
 pub(crate) type ChildHandler<'a> = dyn FnMut(&str, Value, Position) -> Result<(), Failure> + 'a;
 
-/// Converts each child of the root whose name is `wanted` to JSON and passes it to `take`. Fails if the root element is
-/// not called `root`.
+/// Converts each child of the root whose name is `wanted` to JSON and passes it to `visit`. Fails if the root element
+/// is not called `root`.
 pub(crate) fn for_each_child(
     reader: &mut Source,
     root: &str,
     wanted: impl Fn(&str) -> bool,
-    take: &mut ChildHandler,
+    visit: &mut ChildHandler,
 ) -> Result<(), Failure> {
     let mut xml = Reader::from_reader(reader);
     xml.config_mut().expand_empty_elements = true;
@@ -89,7 +89,7 @@ pub(crate) fn for_each_child(
             Event::Start(start) => {
                 let (at, name) = (xml.get_ref().tag(), local_name(&start));
                 if wanted(&name) {
-                    take(&name, Element::new(&start)?.read(&mut xml)?, at)?;
+                    visit(&name, Element::new(&start)?.read(&mut xml)?, at)?;
                 } else {
                     skip(&mut xml, &start)?;
                 }

@@ -68,7 +68,7 @@ pub(super) struct DescribedColumns {
     pub drop: Vec<(usize, Vec<String>)>,
     pub total: Vec<(usize, Vec<String>)>,
     /// The further columns that a layout reads.
-    pub of_layout: Vec<usize>,
+    pub layout_columns: Vec<usize>,
     /// The numeric columns that the source declares not to be votes.
     pub not_votes: Vec<usize>,
 }
@@ -85,7 +85,7 @@ impl DescribedColumns {
             .chain(sums)
             .chain(rules)
             .chain(&self.parts)
-            .chain(&self.of_layout)
+            .chain(&self.layout_columns)
             .copied()
             .collect()
     }
@@ -98,11 +98,11 @@ pub(super) fn first_column(sheet: &Sheet, name: &Spanned<ColumnName>, file: &Ele
 
 /// Resolves all columns of a description against a sheet's header, and builds the mapping that the result reports.
 pub(super) fn columns(
-    given: &Context,
+    context: &Context,
     sheet: &Sheet,
     texts: &mut Interner,
 ) -> Result<(DescribedColumns, Mapping), Error> {
-    let Context { file, settings, source, description } = *given;
+    let Context { file, settings, source, description } = *context;
     let resolve_all = |names: &[Spanned<ColumnName>]| {
         names.iter().map(|name| first_column(sheet, name, file)).collect::<Result<Vec<_>, _>>()
     };
@@ -120,7 +120,7 @@ pub(super) fn columns(
     let station = [resolve_all(&source.station)?, resolve_all(&source.station_else)?].concat();
     let place = PlaceColumns { contest, station, region, constituency, version };
     let parts = resolve_all(&description.parts)?;
-    let groups = resolve_groups(given, sheet)?;
+    let groups = resolve_groups(context, sheet)?;
     let rules = |rules: &[Rule]| {
         let rule = |(name, texts): &Rule| Ok((first_column(sheet, name, file)?, texts.clone()));
         rules.iter().map(rule).collect::<Result<Vec<_>, Error>>()
@@ -141,18 +141,18 @@ pub(super) fn columns(
         keep: rules(&description.keep)?,
         drop: rules(&description.drop)?,
         total: rules(&description.total)?,
-        not_votes: indices(&select_all(given, sheet, &source.not_votes)?),
+        not_votes: indices(&select_all(context, sheet, &source.not_votes)?),
         place,
         parts,
         groups,
         width: 0,
         sums: Vec::new(),
-        of_layout: Vec::new(),
+        layout_columns: Vec::new(),
         empty: description.empty.clone(),
         empty_is_zero: description.empty_is_zero,
         allows_empty_choice: description.choices.contains_key(""),
     };
-    columns.sums = resolve_sums(given, sheet, texts, &columns, &mut mapping)?;
+    columns.sums = resolve_sums(context, sheet, texts, &columns, &mut mapping)?;
     let cells = columns
         .used()
         .into_iter()
@@ -164,10 +164,10 @@ pub(super) fn columns(
 
 /// Resolves the `choice` and `votes` columns. A pattern that matches several columns yields one choice for each text
 /// that its `*` matches.
-fn resolve_groups(given: &Context, sheet: &Sheet) -> Result<Vec<ChoiceColumns>, Error> {
-    let Context { file, description, .. } = *given;
+fn resolve_groups(context: &Context, sheet: &Sheet) -> Result<Vec<ChoiceColumns>, Error> {
+    let Context { file, description, .. } = *context;
     let (choice, votes) =
-        (select_all(given, sheet, &description.choice)?, select_all(given, sheet, &description.votes)?);
+        (select_all(context, sheet, &description.choice)?, select_all(context, sheet, &description.votes)?);
     if votes.is_empty() {
         return Ok(Vec::new());
     }
@@ -204,8 +204,12 @@ fn resolve_groups(given: &Context, sheet: &Sheet) -> Result<Vec<ChoiceColumns>, 
 }
 
 /// Returns the columns that match each of `names`.
-fn select_all(given: &Context, sheet: &Sheet, names: &[Spanned<ColumnName>]) -> Result<Vec<Vec<MatchedColumn>>, Error> {
-    names.iter().map(|name| select(sheet, name, given.file, &BTreeSet::new())).collect()
+fn select_all(
+    context: &Context,
+    sheet: &Sheet,
+    names: &[Spanned<ColumnName>],
+) -> Result<Vec<Vec<MatchedColumn>>, Error> {
+    names.iter().map(|name| select(sheet, name, context.file, &BTreeSet::new())).collect()
 }
 
 fn indices(matches: &[Vec<MatchedColumn>]) -> Vec<usize> {
@@ -214,13 +218,13 @@ fn indices(matches: &[Vec<MatchedColumn>]) -> Vec<usize> {
 
 /// Resolves the columns of `[source.figures]` and records them in `mapping`.
 fn resolve_sums(
-    given: &Context,
+    context: &Context,
     sheet: &Sheet,
     texts: &mut Interner,
     columns: &DescribedColumns,
     mapping: &mut Mapping,
 ) -> Result<Vec<SummedColumns>, Error> {
-    let Context { file, description, .. } = *given;
+    let Context { file, description, .. } = *context;
     let mut used: BTreeSet<usize> = columns.used().into_iter().chain(columns.not_votes.iter().copied()).collect();
     let mut sums = Vec::new();
     let (wildcards, named): (Vec<_>, Vec<_>) = description.figures.iter().partition(|(name, _)| name.get_ref() == "*");

@@ -53,11 +53,11 @@ impl<'a> FileReader<'a> {
     }
 
     /// Extracts the figures of a source, streaming the file if it is large.
-    pub(super) fn read(&mut self, given: &Context, usage: usize, texts: &mut Interner) -> Result<Extracted, Error> {
-        let Description { each, tables, turned, .. } = given.description;
+    pub(super) fn read(&mut self, context: &Context, usage: usize, texts: &mut Interner) -> Result<Extracted, Error> {
+        let Description { each, tables, turned, .. } = context.description;
         let is_plain = each.is_none() && tables.is_none() && !turned;
         if let Some(opened) = (is_plain && self.bytes.is_none()).then(|| self.stream()).flatten()
-            && let Some(extracted) = self.read_in_blocks(given, usage, opened, texts)?
+            && let Some(extracted) = self.read_in_blocks(context, usage, opened, texts)?
         {
             return Ok(extracted);
         }
@@ -65,8 +65,8 @@ impl<'a> FileReader<'a> {
         let mut bytes = self.bytes.take().map_or_else(|| self.folder.read_text(path, opening), Ok)?;
         normalise_line_ends(&mut bytes.content);
         let (digest, read_as) = (Digest { sha256: bytes.sha256.clone(), length: bytes.length }, bytes.read_as.clone());
-        let reshaped = shape::reshape(given, &bytes)?;
-        let (mut table, mut sheet) = TableReader::open(given, usage, &bytes, reshaped.as_ref(), texts)?;
+        let reshaped = shape::reshape(context, &bytes)?;
+        let (mut table, mut sheet) = TableReader::open(context, usage, &bytes, reshaped.as_ref(), texts)?;
         if let Some(width) = sheet.width().filter(|_| is_plain && self.has_several_sources && self.table.is_none()) {
             let rows = CodedRows::read(sheet.content(), opening.delimiter, width).ok();
             let file = |rows| CodedFile { path: path.into(), read_as: read_as.clone(), digest: digest.clone(), rows };
@@ -75,7 +75,7 @@ impl<'a> FileReader<'a> {
         let is_read = self.table.as_mut().filter(|_| is_plain).map(|shared| table.read_shared(&mut sheet, shared));
         if is_read == Some(false) {
             drop(table);
-            (table, sheet) = TableReader::open(given, usage, &bytes, None, texts)?;
+            (table, sheet) = TableReader::open(context, usage, &bytes, None, texts)?;
         }
         if is_read != Some(true) {
             table.read(&mut sheet, 0)?;
@@ -118,18 +118,20 @@ impl<'a> FileReader<'a> {
     /// first block, in which case the caller must read the entire file.
     fn read_in_blocks(
         &mut self,
-        given: &Context,
+        context: &Context,
         usage: usize,
         opened: Opened,
         texts: &mut Interner,
     ) -> Result<Option<Extracted>, Error> {
         let (Opened { text, read_as, stamp }, path) = (opened, self.input.path.as_str());
-        let mut blocks = Blocks::new(text, given.source.opening.delimiter);
+        let mut blocks = Blocks::new(text, context.source.opening.delimiter);
         let mut fill = |block: &mut Vec<u8>| blocks.read(block, BLOCK_BYTES).map_err(|error| explain(path, error));
         let mut first = Bytes { path: path.to_owned(), ..Bytes::default() };
         fill(&mut first.content)?;
-        let Ok((mut table, mut sheet)) = TableReader::open(given, usage, &first, None, texts) else { return Ok(None) };
-        if sheet.lines() as u64 <= given.description.header.last
+        let Ok((mut table, mut sheet)) = TableReader::open(context, usage, &first, None, texts) else {
+            return Ok(None);
+        };
+        if sheet.lines() as u64 <= context.description.header.last
             || (first.content.is_ascii() && read_as.as_ref().is_some_and(|read_as| read_as.encoding.is_some()))
         {
             return Ok(None);
@@ -146,7 +148,7 @@ impl<'a> FileReader<'a> {
                 return Ok(Some(with_file(table.finish(&sheet), shared.file.digest.clone())));
             }
             drop(table);
-            (table, sheet) = TableReader::open(given, usage, &first, None, texts)?;
+            (table, sheet) = TableReader::open(context, usage, &first, None, texts)?;
         }
         table.read(&mut sheet, 0)?;
         let (mut block, mut next, mut offset) = (Vec::new(), Vec::new(), sheet.content().len());

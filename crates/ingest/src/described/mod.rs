@@ -103,8 +103,8 @@ pub(crate) fn read(
         for usage in usages {
             let source = &settings.sources[inputs.usages[usage].source];
             let Some(description) = source.layout.free_form() else { continue };
-            let given = rows::Context { file, settings, source, description };
-            let (read, reading, extract) = reader.read(&given, usage, &mut described.texts)?;
+            let context = rows::Context { file, settings, source, description };
+            let (read, reading, extract) = reader.read(&context, usage, &mut described.texts)?;
             if let Some(progress) = options.progress {
                 progress(read.length);
             }

@@ -63,10 +63,10 @@ fn matches_profile(
         let limit = if description.turned || description.each.is_some() { WHOLE_FILE_BYTES } else { HEADER_BYTES };
         read(&source.opening, limit)?;
         let bytes = opened.get(&(source.opening.clone(), limit))?.as_ref()?;
-        let given = Context { file: &file, settings: &settings, source, description };
-        let reshaped = shape::reshape(&given, bytes).ok()?;
-        let sheet = shape::open(&given, bytes, reshaped.as_ref()).ok()?;
-        columns::columns(&given, &sheet, &mut Interner::default()).ok()?;
+        let context = Context { file: &file, settings: &settings, source, description };
+        let reshaped = shape::reshape(&context, bytes).ok()?;
+        let sheet = shape::open(&context, bytes, reshaped.as_ref()).ok()?;
+        columns::columns(&context, &sheet, &mut Interner::default()).ok()?;
     }
     Some(matching_sources().flat_map(named_columns).collect::<BTreeSet<_>>().len() >= MIN_NAMED_COLUMNS)
 }

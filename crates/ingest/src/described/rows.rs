@@ -114,7 +114,7 @@ pub(super) enum RowOutcome {
 
 /// Reads the rows of one described table and accumulates their figures.
 pub(super) struct TableReader<'a> {
-    pub given: &'a Context<'a>,
+    pub context: &'a Context<'a>,
     pub columns: DescribedColumns,
     strict: Option<&'a StrictRules<'a>>,
     reshaped: Option<&'a Reshaped>,
@@ -135,14 +135,14 @@ pub(super) struct TableReader<'a> {
 impl<'a> TableReader<'a> {
     /// Opens the file of a source without a layout.
     pub(super) fn open(
-        given: &'a Context<'a>,
+        context: &'a Context<'a>,
         usage: usize,
         bytes: &'a Bytes,
         reshaped: Option<&'a Reshaped>,
         texts: &'a mut Interner,
     ) -> Result<(Self, Sheet<'a>), Error> {
-        let sheet = shape::open(given, bytes, reshaped)?;
-        let mut table = Self::new(given, usage, &sheet, None, texts)?;
+        let sheet = shape::open(context, bytes, reshaped)?;
+        let mut table = Self::new(context, usage, &sheet, None, texts)?;
         table.row_cache.take_if(|_| reshaped.is_some());
         let sheet = sheet.with_merged(table.merged.clone());
         Ok((Self { reshaped, ..table }, sheet))
@@ -150,18 +150,18 @@ impl<'a> TableReader<'a> {
 
     /// Creates a reader for rows under the header of `sheet`.
     pub(super) fn new(
-        given: &'a Context<'a>,
+        context: &'a Context<'a>,
         usage: usize,
         sheet: &Sheet,
         strict: Option<&'a StrictRules<'a>>,
         texts: &'a mut Interner,
     ) -> Result<Self, Error> {
-        let Context { source, description, .. } = *given;
-        let (mut columns, mut mapping) = columns(given, sheet, texts)?;
+        let Context { source, description, .. } = *context;
+        let (mut columns, mut mapping) = columns(context, sheet, texts)?;
         if let Some(strict) = strict {
             strict.add_columns(description, sheet, &mut columns, &mut mapping);
         }
-        let merged = description.merged.iter().map(|name| first_column(sheet, name, given.file));
+        let merged = description.merged.iter().map(|name| first_column(sheet, name, context.file));
         let merged: Vec<usize> = merged.collect::<Result<_, _>>()?;
         let is_plain = merged.is_empty()
             && description.lines.is_none()
@@ -179,7 +179,7 @@ impl<'a> TableReader<'a> {
             figures: Vec::new(),
             name: String::new(),
             reshaped: None,
-            given,
+            context,
             columns,
             strict,
             texts,
@@ -192,7 +192,7 @@ impl<'a> TableReader<'a> {
         let in_file = |location: RowPlace| {
             place_in_file(reshaped, RowPlace { start: offset + location.start, end: offset + location.end, ..location })
         };
-        let mut header = self.given.description.header.last;
+        let mut header = self.context.description.header.last;
         if offset == 0 && header == 1 && sheet.shares_first_line() {
             sheet.next_row()?;
             header = 0;
@@ -233,7 +233,7 @@ impl<'a> TableReader<'a> {
     /// Reads the rows of the file from its dictionary-encoded form. `sheet` has the start of its text. Stops and
     /// returns `false` if the text has to be parsed instead, as for a rejected row, which is quoted verbatim.
     pub(super) fn read_shared(&mut self, sheet: &mut Sheet, shared: &mut SharedTable) -> bool {
-        let (&Context { file, source, description, .. }, coded) = (self.given, Arc::clone(&shared.file));
+        let (&Context { file, source, description, .. }, coded) = (self.context, Arc::clone(&shared.file));
         let (table, lines) = (&coded.rows, self.lines(description.header.last));
         let Some(width) = sheet.width().filter(|width| *width <= table.columns().len()) else { return false };
         let data = table.lines().count_below(*lines.start())..table.lines().count_below(lines.end().saturating_add(1));
@@ -276,7 +276,7 @@ impl<'a> TableReader<'a> {
 
     /// Returns the range of data lines, given that the header ends on line `header`.
     fn lines(&self, header: u64) -> RangeInclusive<u64> {
-        self.given.description.lines.map_or(header + 1..=u64::MAX, |lines| lines.first..=lines.last)
+        self.context.description.lines.map_or(header + 1..=u64::MAX, |lines| lines.first..=lines.last)
     }
 
     /// Extracts the figures from the row at `location`. `place` is the row's place key, if already known.
@@ -284,7 +284,7 @@ impl<'a> TableReader<'a> {
         if let Some(strict) = self.strict {
             return strict.process_row(self, row, place).unwrap_or_else(RowOutcome::Rejected);
         }
-        let Context { file, settings, source, .. } = *self.given;
+        let Context { file, settings, source, .. } = *self.context;
         let joins_lines = file.extra().flags.joins_lines;
         let Self { columns, texts, name, figures, .. } = self;
         if row.malformed.is_some() && source.ballots.flags.tolerates_unused_cells && has_used_cells(row, columns.width)
@@ -355,7 +355,7 @@ impl<'a> TableReader<'a> {
                     self.extract.pending.push((location, place, figure, reason));
                 }
                 if columns.groups.is_empty() {
-                    assess_unused(self.given, texts, &mut self.unused, row, place, figures);
+                    assess_unused(self.context, texts, &mut self.unused, row, place, figures);
                 }
                 RowOutcome::Counted(place)
             }
@@ -409,18 +409,18 @@ fn has_used_cells(row: &Row, used: usize) -> bool {
 
 /// Feeds a station's row to the heuristic that detects unused columns which may contain votes.
 fn assess_unused(
-    given: &Context,
+    context: &Context,
     texts: &Interner,
     unused: &mut UnusedTracker,
     row: &Row,
     place: PlaceKey,
     figures: &[Figure],
 ) {
-    let contest = fixed_contest(given.source).or_else(|| find_contest(given.settings, texts.text(place.contest)));
+    let contest = fixed_contest(context.source).or_else(|| find_contest(context.settings, texts.text(place.contest)));
     let constituency = Id::new(texts.text(place.constituency)).unwrap_or_else(|_| Id::nation());
     let (mut votes, mut accounts) = (0_u64, Vec::new());
     for figure in figures {
-        match Account::from_name(given.description.meaning(texts.text(figure.choice))) {
+        match Account::from_name(context.description.meaning(texts.text(figure.choice))) {
             Some(account) => accounts.push((account, figure.number)),
             None => votes = votes.saturating_add(figure.number),
         }

@@ -27,8 +27,12 @@ pub(super) fn reshape(
 }
 
 /// Opens a file, or its reshaped form if there is one, building the column names from all rows of its header.
-pub(super) fn open<'b>(given: &Context, bytes: &'b Bytes, reshaped: Option<&'b Reshaped>) -> Result<Sheet<'b>, Error> {
-    let Context { file, source, description, .. } = *given;
+pub(super) fn open<'b>(
+    context: &Context,
+    bytes: &'b Bytes,
+    reshaped: Option<&'b Reshaped>,
+) -> Result<Sheet<'b>, Error> {
+    let Context { file, source, description, .. } = *context;
     let (table, delimiter) = reshaped.map_or((bytes, source.opening.delimiter), |reshaped| (&reshaped.bytes, b','));
     let open = || Sheet::open_with_rules(table, Shape { delimiter, header_rows: 0 }, &source.rules, file);
     if description.header.last == 0 {

@@ -34,13 +34,13 @@ pub(crate) fn read_strictly(
     usage: usize,
     sheet: &mut Sheet,
 ) -> Result<SourceRows, Error> {
-    let given = Context { file: scope.file, settings: scope.settings, source, description };
+    let context = Context { file: scope.file, settings: scope.settings, source, description };
     let mut texts = Interner::exact();
     let (reading, extract) = if let Some(stations) = description.stations {
-        transposed::read(scope, &given, usage, sheet, stations, &mut texts)?
+        transposed::read(scope, &context, usage, sheet, stations, &mut texts)?
     } else {
-        let rules = StrictRules::new(scope, &given, sheet)?;
-        let mut table = TableReader::new(&given, usage, sheet, Some(&rules), &mut texts)?;
+        let rules = StrictRules::new(scope, &context, sheet)?;
+        let mut table = TableReader::new(&context, usage, sheet, Some(&rules), &mut texts)?;
         table.read(sheet, 0)?;
         let skipped = sheet.passed_over().map(|row| (row.place, row));
         rules.compare_total(&mut table, skipped, |row, column| sheet.place(row, Some(column)));
@@ -63,8 +63,8 @@ pub(super) struct StrictRules<'a> {
 
 impl<'a> StrictRules<'a> {
     /// Resolves the columns against a sheet's header. Patterns, and columns that would count twice, are errors.
-    pub(super) fn new(scope: &'a Scope<'a>, given: &Context<'a>, sheet: &Sheet) -> Result<Self, Error> {
-        let Context { source, description, .. } = *given;
+    pub(super) fn new(scope: &'a Scope<'a>, context: &Context<'a>, sheet: &Sheet) -> Result<Self, Error> {
+        let Context { source, description, .. } = *context;
         let locator = Locator::new(source, sheet, scope.file)?;
         let (mut options, mut accounts) = (Vec::new(), Vec::new());
         if description.choice.is_empty() {
@@ -92,18 +92,20 @@ impl<'a> StrictRules<'a> {
         mapping: &mut Mapping,
     ) {
         mapping.only = self.selection.conditions(sheet);
-        columns.of_layout.extend(self.selection.columns());
+        columns.layout_columns.extend(self.selection.columns());
         if self.has_pairs {
             add_pairs(mapping, sheet);
         } else {
             add_options(mapping, self.scope, sheet, &self.options);
         }
         for paper in self.options.iter().flatten().flatten() {
-            columns.of_layout.extend(paper.on_paper.iter().chain(paper.off_paper.iter().map(|(column, _)| column)));
+            columns
+                .layout_columns
+                .extend(paper.on_paper.iter().chain(paper.off_paper.iter().map(|(column, _)| column)));
         }
         for (account, summed) in &self.accounts {
             mapping.accounts.insert(*account, summed.iter().map(|column| sheet.mapped(*column)).collect());
-            columns.of_layout.extend(summed);
+            columns.layout_columns.extend(summed);
         }
         let Some(stations) = description.stations else { return };
         let bounds = [Some(stations.line), Some(stations.first), stations.last];
@@ -140,13 +142,13 @@ impl<'a> StrictRules<'a> {
     /// Returns the place of a row with one figure. Adds any other row as a protocol and returns `None`. On
     /// failure, `table.name` has as much of the station's name as could be read.
     fn read_place(&self, table: &mut TableReader, contest: usize, row: &Row) -> Result<Option<PlaceKey>, Reason> {
-        let TableReader { given, columns, texts, name, previous, reading, unused, .. } = table;
+        let TableReader { context, columns, texts, name, previous, reading, unused, .. } = table;
         self.locator.station_name(row, name)?;
         if self.options.get(contest).is_some_and(Option::is_none) {
             return Err(Reason::new(Code::ContestUnknown).text("contest", self.scope.contest_id(contest).as_str()));
         }
         let located = self.locator.locate(self.scope, contest, name, row)?;
-        let version = match (&given.source.versions, columns.place.version) {
+        let version = match (&context.source.versions, columns.place.version) {
             (Some(settings), Some(column)) => Some(parse_version(settings, row, column)?),
             (Some(settings), None) if let VersionSource::Fixed(version) = &settings.source => Some(version.clone()),
             _ => None,
@@ -162,7 +164,7 @@ impl<'a> StrictRules<'a> {
             return Err(Reason::new(Code::ProtocolWithoutFigures).text("station", &*name));
         }
         paper.check(&located, |column| Ok(sum(row, &[column], EmptyCell::Zero)? > Some(0)))?;
-        let (mut votes, empty) = (Vec::with_capacity(paper.on_paper.len()), empty_votes(given.description));
+        let (mut votes, empty) = (Vec::with_capacity(paper.on_paper.len()), empty_votes(context.description));
         for &column in &paper.on_paper {
             votes.extend(sum(row, &[column], empty)?);
         }
@@ -208,14 +210,14 @@ impl<'a> StrictRules<'a> {
 
 /// Adds the figure of a row that names its choice.
 fn read_figure(table: &mut TableReader, row: &Row, place: PlaceKey) -> RowOutcome {
-    let TableReader { given, columns, texts, name, figures, extract, .. } = table;
+    let TableReader { context, columns, texts, name, figures, extract, .. } = table;
     let ChoiceColumns { choice, votes } = &columns.groups[0];
     let last = figures.pop().unwrap_or_default();
     let choice = intern_all_cells(row, choice, last.choice, texts, name);
     let part = intern_all_cells(row, &columns.parts, last.part, texts, name);
     let is_empty_account = votes.iter().any(|column| row.cell(*column).is_empty())
-        && Account::from_name(given.description.meaning(texts.text(choice))).is_some();
-    let empty = if is_empty_account { EmptyCell::Unreported } else { empty_votes(given.description) };
+        && Account::from_name(context.description.meaning(texts.text(choice))).is_some();
+    let empty = if is_empty_account { EmptyCell::Unreported } else { empty_votes(context.description) };
     let number = sum(row, votes, empty).unwrap_or_else(|reason| {
         extract.unreadable.insert(row.place, reason);
         None

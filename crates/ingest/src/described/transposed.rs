@@ -22,7 +22,7 @@ type Line = (RowPlace, Record);
 /// Reads one protocol from each station column. Findings point at the cells' real locations.
 pub(super) fn read(
     scope: &Scope,
-    given: &Context,
+    context: &Context,
     usage: usize,
     sheet: &mut Sheet,
     StationColumns { line, first, last }: StationColumns,
@@ -33,8 +33,8 @@ pub(super) fn read(
     let mut names = Sheet::open(&header, Shape { delimiter: b',', header_rows: 1 })?;
     names.read_like(sheet);
     let relocate = |error| relocate_duplicate_error(error, &lines, line, sheet);
-    let rules = StrictRules::new(scope, given, &names).map_err(relocate)?;
-    let mut table = TableReader::new(given, usage, &names, Some(&rules), texts).map_err(relocate)?;
+    let rules = StrictRules::new(scope, context, &names).map_err(relocate)?;
+    let mut table = TableReader::new(context, usage, &names, Some(&rules), texts).map_err(relocate)?;
     let width = lines[0].1.len();
     let last = last.unwrap_or(usize::MAX).min(width - 1);
     for &merged in &table.merged {

@@ -49,15 +49,15 @@ fn is_term(word: &str) -> bool {
 /// Returns what a header names. `bare` is `folded` without its generic words.
 fn header_kind(folded: &str, bare: &str) -> Option<&'static str> {
     let kind = |text: &str| ["votes", "choice", "list", "party", "other"].into_iter().find(|kind| has(kind, text));
-    let of_all_parts = || bare.split(' ').map(kind).reduce(|first, next| first.filter(|_| first == next))?;
-    let of_compound = || {
+    let from_all_parts = || bare.split(' ').map(kind).reduce(|first, next| first.filter(|_| first == next))?;
+    let from_compound = || {
         let generic = lines().filter(|(list, _)| *list == "generic").flat_map(|(_, texts)| texts.split(", "));
         let rests =
             generic.filter(|text| text.len() > 3).flat_map(|text| [bare.strip_suffix(text), bare.strip_prefix(text)]);
         rests.flatten().filter(|rest| rest.len() > 3 && !bare.contains(' ')).find_map(kind)
     };
-    let of_phrase = || is_phrase_of_votes(folded).then_some("votes");
-    kind(folded).or_else(|| kind(bare)).or_else(of_all_parts).or_else(of_phrase).or_else(of_compound)
+    let from_phrase = || is_phrase_of_votes(folded).then_some("votes");
+    kind(folded).or_else(|| kind(bare)).or_else(from_all_parts).or_else(from_phrase).or_else(from_compound)
 }
 
 /// Returns `true` for a phrase or compound of known words that means votes, such as `candidatevotes`.

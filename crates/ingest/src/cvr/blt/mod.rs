@@ -15,7 +15,7 @@ use saylau_sources::records::Record;
 use saylau_sources::sheet::{RowPlace, Shape, Sheet};
 
 use self::tokens::{Token, Tokens};
-use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take, Vote, folded};
+use super::ballot::{Answer, Ballot, BallotSink, Choice, Contest, Marks, Vote, folded};
 use super::header_only_file;
 use super::lists::{DEFAULT_CONTEST, is_number};
 
@@ -88,8 +88,8 @@ pub(crate) fn is_blt(beginning: &str) -> bool {
     false
 }
 
-/// Parses a BLT file and passes its ballots to `take`. The names follow the ballots, but are resolved first.
-pub(crate) fn read(path: &str, bytes: &[u8], take: &mut dyn Take) -> Result<(), Error> {
+/// Parses a BLT file and passes its ballots to `sink`. The names follow the ballots, but are resolved first.
+pub(crate) fn read(path: &str, bytes: &[u8], sink: &mut dyn BallotSink) -> Result<(), Error> {
     let text = std::str::from_utf8(bytes).map_err(|_| {
         Error::new(ErrorKind::Syntax, path, msg!("blt-names-not-utf8")).help(msg!("hint-specify-encoding"))
     })?;
@@ -101,13 +101,13 @@ pub(crate) fn read(path: &str, bytes: &[u8], take: &mut dyn Take) -> Result<(), 
     let sizes =
         parse_sizes(&mut tokens).ok_or_else(|| Error::internal("a file is not the one it was recognised as"))?;
     let body = Body::parse(sizes, &mut tokens).map_err(to_error)?;
-    let mut contest = body.parse_contest(tokens, take).map_err(to_error)?;
-    let numbers = body.apply_options(&mut contest, take).map_err(to_error)?;
-    let ids_have_counts = !take.flags().validates_blt || body.ids_have_counts(&numbers).map_err(to_error)?;
+    let mut contest = body.parse_contest(tokens, sink).map_err(to_error)?;
+    let numbers = body.apply_options(&mut contest, sink).map_err(to_error)?;
+    let ids_have_counts = !sink.flags().validates_blt || body.ids_have_counts(&numbers).map_err(to_error)?;
     let has_ids = body.entries.iter().any(|entry| entry.id.is_some());
     let (contests, header) = ([contest], header_only_file(path, &["id"]));
     let sheet = Sheet::open(&header, Shape { delimiter: b',', header_rows: 1 })?;
-    take.begin(&sheet, if has_ids { &[0] } else { &[] })?;
+    sink.begin(&sheet, if has_ids { &[0] } else { &[] })?;
     let mut left = MAX_BALLOTS;
     for (entry, number) in body.entries.iter().zip(1_u64..) {
         let (times, marks) =
@@ -118,9 +118,9 @@ pub(crate) fn read(path: &str, bytes: &[u8], take: &mut dyn Take) -> Result<(), 
         let cells: Record = id.iter().collect();
         let place = RowPlace { line: entry.first.line, start: entry.first.start, end: entry.end };
         let (row, answers) = (sheet.row_of(&cells, place), [Answer { contest: 0, marks: Ok(marks) }]);
-        take.ballot(&contests, &Ballot { file: 0, row: &row, column: Some(1), times, answers: Ok(&answers) })?;
+        sink.ballot(&contests, &Ballot { file: 0, row: &row, column: Some(1), times, answers: Ok(&answers) })?;
     }
-    take.end(&sheet, &contests)
+    sink.end(&sheet, &contests)
 }
 
 impl<'a> Body<'a> {
@@ -159,20 +159,20 @@ impl<'a> Body<'a> {
     }
 
     /// Builds the contest from the candidate names and the title in `tokens`, which follow the ballots.
-    fn parse_contest(&self, mut tokens: Tokens<'a>, take: &mut dyn Take) -> Result<Contest, SyntaxError<'a>> {
+    fn parse_contest(&self, mut tokens: Tokens<'a>, sink: &mut dyn BallotSink) -> Result<Contest, SyntaxError<'a>> {
         let candidates = self.candidates;
         let lines: Vec<Token> = std::iter::from_fn(|| tokens.next_line()).collect();
         let is_ballot = |line: &&Token| {
             let words: Vec<&str> = Tokens::new(line.text).map(|word| word.text).collect();
             matches!(words[..], [first, .., "0"] if is_number(first) || first.starts_with('('))
         };
-        if let Some(line) = lines.iter().find(is_ballot).filter(|_| take.flags().validates_blt) {
+        if let Some(line) = lines.iter().find(is_ballot).filter(|_| sink.flags().validates_blt) {
             return Err((*line, msg!("blt-ballots-after-end"), msg!("hint-blt-early-end")));
         }
         let help = || msg!("hint-blt-names");
         let lines: Vec<&str> = lines.iter().map(|line| line.text).collect();
-        let lines = names::in_single_quotes(&lines).filter(|_| take.flags().reads_single_quotes).unwrap_or(lines);
-        let Some(names) = names::parse(&lines, candidates, take.flags().validates_blt) else {
+        let lines = names::in_single_quotes(&lines).filter(|_| sink.flags().reads_single_quotes).unwrap_or(lines);
+        let Some(names) = names::parse(&lines, candidates, sink.flags().validates_blt) else {
             return Err((self.end, msg!("blt-name-ambiguous"), help()));
         };
         let own: BTreeSet<&String> = names.iter().take(candidates).filter(|name| !name.is_empty()).collect();
@@ -180,9 +180,9 @@ impl<'a> Body<'a> {
             return Err((self.end, msg!("blt-name-count", candidates), help()));
         }
         match &names[candidates - 1..] {
-            [last] => take.doubt(msg!("blt-title-missing", last)),
+            [last] => sink.doubt(msg!("blt-title-missing", last)),
             [_, title, next, ..] if !next.is_empty() => {
-                take.doubt(msg!("blt-trailing-text", title, next));
+                sink.doubt(msg!("blt-trailing-text", title, next));
             }
             _ => {}
         }
@@ -197,7 +197,7 @@ impl<'a> Body<'a> {
     fn apply_options(
         &self,
         contest: &mut Contest,
-        take: &mut dyn Take,
+        sink: &mut dyn BallotSink,
     ) -> Result<CandidateLookup<'a>, SyntaxError<'a>> {
         let mut numbers = CandidateLookup { candidates: self.candidates, nicknames: Vec::new() };
         for &option in &self.options {
@@ -219,7 +219,7 @@ impl<'a> Body<'a> {
                     }
                 }
                 "tie" | "droop" => {
-                    take.doubt(msg!("blt-option-ignored", option = folded(option.text)));
+                    sink.doubt(msg!("blt-option-ignored", option = folded(option.text)));
                 }
                 _ => {
                     return Err((option, msg!("blt-option-unknown"), msg!("hint-blt-options")));

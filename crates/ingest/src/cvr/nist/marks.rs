@@ -6,7 +6,6 @@
 
 use super::model::{Record, RecordedContest, RecordedSelection, SelectionPosition, Snapshot};
 use crate::cvr::ballot::{Marks, Verdict, Vote};
-
 use saylau_sources::reason::Reason;
 use saylau_tally::finding::Code;
 

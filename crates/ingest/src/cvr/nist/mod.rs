@@ -19,7 +19,7 @@ use self::marks::{Rules, current_snapshot};
 use self::model::{Definitions, MEMBERS, Named, Record, RecordedContest, RecordedSelection};
 use self::registry::{ContestRegistry, FileIndex};
 use self::survey::{Conventions, Survey};
-use super::ballot::{Answer, Ballot, Choice, Contest, Marks, Take};
+use super::ballot::{Answer, Ballot, BallotSink, Choice, Contest, Marks};
 use super::export::{Failure, Parts, Source};
 use super::position::Position;
 use super::{begin_records, header_only_file, row_place, xml};
@@ -28,9 +28,9 @@ use saylau_sources::reason::Reason;
 
 const ROOT: &str = "CastVoteRecordReport";
 
-/// Streams the records of a NIST export to `take`. `blank_without` says whether a contest that a record omits was left
+/// Streams the records of a NIST export to `sink`. `blank_without` says whether a contest that a record omits was left
 /// blank (`true`) or was not on the ballot (`false`).
-pub(super) fn read(parts: &mut Parts, blank_without: Option<bool>, take: &mut dyn Take) -> Result<(), Error> {
+pub(super) fn read(parts: &mut Parts, blank_without: Option<bool>, sink: &mut dyn BallotSink) -> Result<(), Error> {
     let name = parts.name(0).to_owned();
     let (mut registry, mut files, mut shared_definitions) = (ContestRegistry::default(), Vec::new(), None);
     // Single-ballot files reveal the export's conventions only when taken together.
@@ -63,7 +63,7 @@ pub(super) fn read(parts: &mut Parts, blank_without: Option<bool>, take: &mut dy
     let mut contests = registry.contests;
     // Expose record fields as columns, so that lookups and error messages work as for tables.
     let header = header_only_file(&name, &MEMBERS);
-    let sheet = begin_records(&header, take)?;
+    let sheet = begin_records(&header, sink)?;
     let nothing = Rc::default();
     for (part, notation, file_index, conventions) in files {
         // The definitions that the ballot files share may be in a separate file.
@@ -82,7 +82,7 @@ pub(super) fn read(parts: &mut Parts, blank_without: Option<bool>, take: &mut dy
             let answers = rules.answers(&record, &mut contests);
             let row = sheet.row_of(&cells, row_place(at));
             let answers = answers.as_deref().map_err(Clone::clone);
-            take.ballot(&contests, &Ballot { file, row: &row, column: Some(at.column), times: 1, answers })
+            sink.ballot(&contests, &Ballot { file, row: &row, column: Some(at.column), times: 1, answers })
         };
         match notation {
             Notation::Json => super::json::for_each_element(parts, part, "CVR", &mut entered)?,
@@ -93,7 +93,7 @@ pub(super) fn read(parts: &mut Parts, blank_without: Option<bool>, take: &mut dy
             })?,
         }
     }
-    take.end(&sheet, &contests)
+    sink.end(&sheet, &contests)
 }
 
 /// Whether `name` may be a CVR report, rather than a ballot image or the scanner's `.layout.json` for one.

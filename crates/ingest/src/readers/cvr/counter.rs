@@ -17,9 +17,9 @@ use super::numbers::NumberFilter;
 use super::places::PlaceIndex;
 use super::ranking::{Rankings, ranking};
 use super::skip::SkipRules;
-use crate::cvr::ballot::{Answer, Ballot, CachedRow, Choice, Contest, Needs, Take, folded};
+use crate::cvr::ballot::{Answer, Ballot, BallotSink, CachedRow, Choice, Contest, Needs, folded};
 use crate::cvr::describe::WRITE_IN;
-use crate::cvr::words::is_hidden;
+use crate::cvr::words::is_masked;
 use crate::grouped::Digests;
 use crate::inputs::Inputs;
 use crate::readers::ballot_rows::{BallotColumns, extend_key};
@@ -438,7 +438,7 @@ fn resolve_choice<'a>(
         .or(matched.write_in.filter(|_| choice.write_in))
 }
 
-impl Take for CvrCounter<'_> {
+impl BallotSink for CvrCounter<'_> {
     fn begin(&mut self, sheet: &Sheet, members: &[usize]) -> Result<(), Error> {
         let common = BallotColumns::new(self.scope, self.source, sheet, self.number_column)?;
         self.columns = Some(CvrColumns {
@@ -475,7 +475,7 @@ impl Take for CvrCounter<'_> {
         // A redacted ballot number cannot be used to detect duplicates.
         let number = columns.common.number.map(|column| (column, ballot.row.cell(column)));
         let number =
-            number.filter(|(_, number)| number.first().is_some_and(u8::is_ascii_digit) || !is_hidden(text(number)));
+            number.filter(|(_, number)| number.first().is_some_and(u8::is_ascii_digit) || !is_masked(text(number)));
         let number = number.filter(|(_, number)| !(number.is_empty() && self.source.ballots.number_optional));
         let unnumbered = number.filter(|(_, number)| number.is_empty());
         let unnumbered = unnumbered.map(|(column, _)| Reason::at(Code::CellEmpty, column));
@@ -530,7 +530,7 @@ impl Take for CvrCounter<'_> {
         self.cache.remember(place, paper)
     }
 
-    fn again(&mut self, row: &CachedRow) -> Result<bool, Error> {
+    fn count_cached(&mut self, row: &CachedRow) -> Result<bool, Error> {
         let Some(CvrColumns { places, .. }) = &self.columns else { return Ok(false) };
         let (BallotOrigin { place, weight }, votes) = self.cache.get(row.place, row.paper);
         let weight = row.weight.unwrap_or(weight);
@@ -599,7 +599,7 @@ impl Take for CvrCounter<'_> {
         self.digests == Digests::Compute
     }
 
-    fn leave(&mut self, sheet: &Sheet) {
+    fn end_block(&mut self, sheet: &Sheet) {
         for RejectedBallot { file, place, column, contest, station, reason } in std::mem::take(&mut self.rejected) {
             let about = (contest, Some(station.as_str()).filter(|station| !station.is_empty()));
             let cell = match column {
@@ -655,7 +655,7 @@ impl Take for CvrCounter<'_> {
             }
         }
         self.mapping = self.mapping(sheet, contests);
-        self.leave(sheet);
+        self.end_block(sheet);
         self.found = contests.iter().flat_map(|contest| [contest.name.clone(), contest.id.clone()]).collect();
         let ignored: BTreeSet<&str> = contests
             .iter()
