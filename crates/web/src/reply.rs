@@ -1,6 +1,7 @@
 //! Builds the JSON replies. Each text is sent in all languages, so that switching the language needs no recount.
 
-use saylau_ingest::import::{ColumnReading, ImportError, Role, RowReading, Shape, TableReading};
+use saylau_i18n::message::Message;
+use saylau_ingest::import::{ColumnReading, ImportError, Role, RowReading, Shape, TableReading, joined};
 use saylau_job::{Answer, BallotPaper, ElectionResult, Error, Finding, Question, Reading, Verification};
 use saylau_sources::error::Error as InputError;
 use saylau_tally::law::Edition;
@@ -16,6 +17,12 @@ const PREVIEW_ROWS: usize = 50;
 
 pub(crate) fn localised<T: Into<Value>>(text: impl Fn(Language) -> T) -> Value {
     Language::ALL.into_iter().map(|language| (language.code(), text(language))).collect()
+}
+
+/// Joins messages into a text with one message per line.
+fn lines(messages: impl Iterator<Item = Message>) -> Value {
+    let text = joined(messages, "\n");
+    localised(|language| text.get(language))
 }
 
 pub(crate) fn lists() -> Value {
@@ -42,7 +49,7 @@ pub(crate) fn reading(reading: &Reading) -> Value {
         "tables": tables(reading.tables()),
         "papers": reading.ballot_papers().iter().map(paper).collect::<Value>(),
         "looseEnds": reading.loose_ends().iter().map(finding).collect::<Value>(),
-        "lines": localised(|language| reading.summary().iter().map(|line| line.get(language)).collect::<Vec<_>>().join("\n")),
+        "lines": lines(reading.summary().iter().cloned()),
         "namesVoters": reading.names_voters(),
     })
 }
@@ -92,12 +99,11 @@ pub(crate) fn error(error: &Error) -> Value {
     let answer = |answer: &Answer| json!({ "options": answer.options().collect::<Vec<_>>(), "meaning": localised(|language| answer.meaning(language)), "complete": answer.is_complete() });
     let questions = error.cause().downcast_ref().map_or_default(ImportError::questions);
     let advice = questions.iter().flat_map(|question| &question.answers).filter(|answer| answer.arguments.is_empty());
-    let further: Vec<_> = advice.map(|answer| &answer.meaning).collect();
     let question = |question: &Question| json!({ "text": localised(|language| question.text(language)), "choose": question.choose(), "answers": question.answers().iter().map(answer).collect::<Value>() });
     json!({
         "text": localised(|language| error.text(language)),
         "input": error.cause().downcast_ref().map(input_error),
-        "further": localised(|language| further.iter().map(|line| line.get(language)).collect::<Vec<_>>().join("\n")),
+        "further": lines(advice.map(|answer| answer.meaning.clone())),
         "undecided": error.is_undecided(),
         "questions": error.questions().iter().map(question).collect::<Value>(),
         "warnings": warnings(error.findings()),
