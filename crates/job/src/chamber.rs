@@ -108,7 +108,7 @@ impl Chamber {
         for (index, (record, name)) in records.iter().enumerate() {
             let races = chamber.races_of(index, &record.election, &record.results, &record.deputies);
             if record.completes.is_some() {
-                chamber.complete(races, (record, name), &records[..index])?;
+                chamber.complete(races, record, name, &records[..index])?;
             } else {
                 chamber.add(races, name, &records)?;
                 chamber.regions.extend(record.election.regions.iter().map(|region| region.id.clone()));
@@ -226,7 +226,8 @@ impl Chamber {
     fn complete(
         &mut self,
         races: Vec<Race>,
-        (record, name): (&Record, &str),
+        record: &Record,
+        name: &str,
         earlier: &[(Record, String)],
     ) -> Result<(), Error> {
         let Some(completed) = &record.completes else { return Ok(()) };
@@ -237,8 +238,7 @@ impl Chamber {
                 || former.any(|digest| digest == completed.sha256)
         };
         let Some(index) = earlier.iter().position(is_completed) else {
-            let (date, digest) = (completed.date, &completed.sha256);
-            return Err(msg!("completed-result-missing", name, date, digest).into());
+            return Err(msg!("completed-result-missing", name, date = completed.date, digest = completed.sha256).into());
         };
         for mut race in races {
             let Some(contest) = record.election.contest(&race.votes[0].1) else { continue };

@@ -1,11 +1,12 @@
 //! Queries on contests and their ballot papers.
 
+use saylau_i18n::message::Message;
 use saylau_ingest::Loaded;
 use saylau_tally::count::StationCount;
 use saylau_tally::election::{BallotOption, Constituency, Contest, Role, Round};
 use saylau_tally::text::{Id, Language};
 
-use crate::names::{names_match, unused_name};
+use crate::names::{names_match, quoted_names, unused_name};
 
 pub(crate) fn is_second_round(contest: &Contest) -> bool {
     contest.round != Round::First
@@ -29,6 +30,21 @@ pub(crate) fn runoffs_of<'c>(contests: &'c [Contest], first: &Id) -> impl Iterat
 /// Returns an ID based on `name` that none of `contests` has.
 pub(crate) fn unused_contest_id(name: &str, contests: &[Contest]) -> String {
     unused_name(name, |id| contests.iter().all(|contest| contest.id.as_str() != id))
+}
+
+/// Returns `true` if the contest has several constituencies.
+pub(crate) fn is_divided(contest: &Contest) -> bool {
+    contest.constituencies.len() > 1
+}
+
+/// Returns the ballot papers of all `contests`.
+pub(crate) fn all_papers(contests: &[Contest]) -> impl Iterator<Item = &Constituency> {
+    contests.iter().flat_map(|contest| &contest.constituencies)
+}
+
+/// Lists the constituencies of `contest` for a message.
+pub(crate) fn constituency_names(contest: &Contest) -> Message {
+    quoted_names(contest.constituencies.iter().map(|paper| &paper.id))
 }
 
 /// Returns the options on all ballot papers of `contest`.

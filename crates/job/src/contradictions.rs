@@ -45,10 +45,7 @@ impl Claims {
     ///
     /// Returns an error if it contradicts an earlier option.
     pub(crate) fn add(&mut self, option: &str, value: &str) -> Result<(), Message> {
-        Claim::parse(option, value)
-            .unwrap_or_default()
-            .into_iter()
-            .try_for_each(|claim| self.push(claim, option, value))
+        Claim::parse(option, value).into_iter().flatten().try_for_each(|claim| self.push(claim, option, value))
     }
 
     /// Records the threshold of a list, as [`add`](Self::add) does.

@@ -7,12 +7,14 @@ use saylau_i18n::message::msg;
 use saylau_ingest::{Digests, Loaded};
 use saylau_record::certification::Certification;
 use saylau_sources::input::InputPath;
+use saylau_tally::Kind;
 
 use crate::drafted_folder::{DraftedFolder, Stamps, default_result_path, election_folder_path};
 use crate::election_folder::TOML;
 use crate::history::{History, is_amendable};
 use crate::import::check_stored;
 use crate::paths::{aggregate_folder_name, is_election_folder, sibling_result_path, strip_extensions};
+use crate::plan::find_file;
 use crate::request::Purpose;
 use crate::resolve::ResolvedElection;
 use crate::succession::Succession;
@@ -50,9 +52,9 @@ impl Election {
         };
         let (is_provisional, merges_small) = (self.settings.is_provisional, self.settings.merges_small());
         let counted = Counted { decided: Arc::new(decided), reading, origin, is_provisional, merges_small };
-        let (Loaded { secrecy, counts, .. }, is_disabled) = (&counted.decided.loaded, |minimum: &u64| *minimum == 0);
+        let Loaded { secrecy, counts, .. } = &counted.decided.loaded;
         let has_stations = counts.iter().any(|count| count.stations.len() > 1);
-        if merges_small == Some(true) && has_stations && secrecy.min_ballots.iter().all(is_disabled) {
+        if merges_small == Some(true) && has_stations && secrecy.min_ballots.iter().all(|minimum| *minimum == 0) {
             let message = msg!("merge-needs-minimum");
             return Err(counted.adapt_error(Error::from(message).with_needs_toml(true)).with_reading(counted.reading));
         }
@@ -84,8 +86,7 @@ impl ResolvedElection<'_> {
     pub(crate) fn election_folder(&self) -> Result<Option<&InputPath>, Error> {
         match (self.files.iter().find(|path| is_election_folder(path)), &self.files[..]) {
             (Some(folder), _) if !validate::can_amend_folder(self) => {
-                let folder = folder.display();
-                Err(msg!("folder-with-options", folder).into())
+                Err(msg!("folder-with-options", folder = folder.display()).into())
             }
             (None, [only]) if self.settings.is_stored || !(self.has_options() || only.is_file()) => Ok(Some(only)),
             (stored, _) => Ok(stored),
@@ -93,7 +94,7 @@ impl ResolvedElection<'_> {
     }
 
     fn decide_stored(&self, folder: &InputPath) -> Result<(Decided, Reading, Origin), Error> {
-        let decided = Decided::from_folder(folder, self.edition, &self.options())?;
+        let decided = Decided::from_folder(folder, self.settings.edition, &self.options())?;
         self.reject_uncounted_votes(folder, &decided.loaded)?;
         // The user may have added rows to the folder's corrections table.
         if !self.settings.is_provisional
@@ -125,19 +126,19 @@ impl ResolvedElection<'_> {
         let adds_votes = plan.adds_votes;
         let loaded = self.take_count(&mut plan, |loaded| succession::find_for_folder(folder, loaded, true, adds_votes));
         let origin = if folder.is_on_disk() { Origin::Amended } else { Origin::Drafted };
-        match loaded.and_then(|loaded| Decided::from_loaded(folder, loaded, self.edition)) {
+        match loaded.and_then(|loaded| Decided::from_loaded(folder, loaded, self.settings.edition)) {
             Ok(decided) => Ok((decided, reading, origin(folder.to_path_buf(), plan, stamps))),
             Err(error) => Err(error.with_reading(reading)),
         }
     }
 
     fn decide_drafted(&self) -> Result<(Decided, Reading, Origin), Error> {
-        let has_results = self.has_results();
-        if !self.settings.has_kind_or_rule() && !has_results {
-            return Err(msg!("election-not-described").into());
-        }
-        if !has_results {
-            validate::require_rule_and_date(&self.settings.choices)?;
+        if !self.has_results() {
+            let choices = &self.settings.choices;
+            if choices.kind == Kind::Custom && choices.rule.is_none() {
+                return Err(msg!("election-not-described").into());
+            }
+            validate::require_rule_and_date(choices)?;
         }
         let stamps = Stamps::from_inputs(self);
         let mut plan = self.plan(Purpose::Result, Digests::Compute)?;
@@ -147,7 +148,7 @@ impl ResolvedElection<'_> {
         let reading = Reading::from_plan(&plan);
         let loaded = self.take_count(&mut plan, |loaded| Ok(succession::find_for_files(&self.files[0], loaded)));
         // The election folder does not exist yet, so errors must not refer to it.
-        match loaded.and_then(|loaded| Decided::from_loaded(Path::new(""), loaded, self.edition)) {
+        match loaded.and_then(|loaded| Decided::from_loaded(Path::new(""), loaded, self.settings.edition)) {
             Ok(decided) => Ok((decided, reading, Origin::Drafted(self.files[0].to_path_buf(), plan, stamps))),
             Err(error) => Err(error.for_unsaved_draft().with_reading(reading)),
         }
@@ -247,8 +248,7 @@ impl Counted {
                     history.snapshot(&folder, self.amendable_files())?;
                 }
                 let files = plan.files_with_manifest();
-                history
-                    .add_counted(loaded, |name| Some(files.iter().find(|(_, file_name)| file_name == name)?.0.clone()));
+                history.add_counted(loaded, |name| find_file(&files, name).cloned());
             }
         }
         Ok(history)
@@ -281,10 +281,10 @@ impl Election {
     /// Returns the same errors as [`count`](Self::count).
     pub fn count_to_write(&self, out: Option<&Path>) -> Result<Counted, Error> {
         let resolved = self.resolve()?;
-        let anchor = out
-            .or(resolved.files.first().map(|first| &**first))
-            .filter(|_| matches!(resolved.election_folder(), Ok(None)));
-        let Some(anchor) = anchor else { return self.count_resolved(&resolved) };
+        let anchor = out.or(resolved.files.first().map(|first| &**first));
+        let (Some(anchor), Ok(None)) = (anchor, resolved.election_folder()) else {
+            return self.count_resolved(&resolved);
+        };
         let folder = anchor.ancestors().skip(1).find(|folder| folder.is_dir()).unwrap_or(Path::new("."));
         self.count_resolved(&self.resolve_in(resolved.store.clone().copying_to(folder.to_owned()))?)
     }

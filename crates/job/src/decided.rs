@@ -16,6 +16,7 @@ use saylau_tally::law::{self, Edition};
 use saylau_tally::text::Id;
 
 use crate::Error;
+use crate::paths::about_path;
 
 /// A decided election, with user-facing errors.
 pub struct Decided {
@@ -66,23 +67,18 @@ impl Decided {
     pub fn from_loaded(folder: &Path, loaded: Loaded, edition: Option<&'static Edition>) -> Result<Self, Error> {
         let edition = edition.or(loaded.edition()).ok_or_else(|| no_edition_error(&loaded.election))?;
         let previous = loaded.previous.as_ref().map(|(path, bytes)| {
-            let invalid =
-                |reason: Message| Error::from(msg!("with-detail", text = folder.join(path).display(), detail = reason));
-            Previous::of(bytes, &loaded.election).map_err(invalid)
+            Previous::of(bytes, &loaded.election).map_err(|reason| about_path(&folder.join(path), &reason))
         });
-        let previous = previous.transpose()?;
         let completes = loaded.completes.as_ref().map(|linked| {
-            let invalid = |reason: Message| {
-                Error::from(msg!("with-detail", text = folder.join(&linked.path).display(), detail = reason))
-            };
-            Completed::of(&linked.record, &loaded.election, linked.by_election).map_err(invalid)
+            Completed::of(&linked.record, &loaded.election, linked.by_election)
+                .map_err(|reason| about_path(&folder.join(&linked.path), &reason))
         });
-        let completes = completes.transpose()?;
-        match saylau_ingest::Decided::new(loaded, edition)? {
-            (inner, None) => Ok(Self { inner, previous, completes }),
-            (inner, Some(error)) => {
-                Err(law_error(&error, folder).with_undecidable(Self { inner, previous, completes }, folder))
-            }
+        let (previous, completes) = (previous.transpose()?, completes.transpose()?);
+        let (inner, error) = saylau_ingest::Decided::new(loaded, edition)?;
+        let decided = Self { inner, previous, completes };
+        match error {
+            None => Ok(decided),
+            Some(error) => Err(law_error(&error, folder).with_undecidable(decided, folder)),
         }
     }
 
@@ -118,8 +114,7 @@ fn law_error(error: &law::Error, folder: &Path) -> Error {
 
 fn no_edition_error(election: &Election) -> Error {
     let first = Edition::all().first().map_or("", Edition::name);
-    let date = election.date;
-    msg!("no-edition-in-force", date, first).into()
+    msg!("no-edition-in-force", date = election.date, first).into()
 }
 
 /// Looks up an edition of the law by name.

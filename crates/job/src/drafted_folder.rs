@@ -23,7 +23,9 @@ use saylau_tally::election::Election;
 
 use crate::election_folder::{Copies, NewParents, TOML, link_or_copy, populate_dir};
 use crate::history::{Digests, HISTORY, History};
-use crate::paths::{io_error, missing_output_error, sibling_result_path};
+use crate::paths::{
+    already_exists_error, copy_error, missing_output_error, read_error, sibling_result_path, write_error,
+};
 use crate::resolve::ResolvedElection;
 use crate::succession::results_near;
 use crate::{Counted, Error, Plan, folder_update};
@@ -33,7 +35,7 @@ use crate::{Counted, Error, Plan, folder_update};
 const MANIFEST: &str = ".saylau-draft";
 
 /// The size and modification time of a set of files, keyed by path.
-#[derive(PartialEq, Eq)]
+#[derive(PartialEq)]
 pub(crate) struct Stamps(BTreeMap<PathBuf, (u64, Option<SystemTime>)>);
 
 impl Stamps {
@@ -41,7 +43,7 @@ impl Stamps {
     pub(crate) fn from_inputs(ResolvedElection { files, details, decisions, .. }: &ResolvedElection) -> Self {
         let all =
             files.iter().chain(&details.second_round).chain(&decisions.corrections).cloned().chain(details.tables());
-        Self::from_paths(&all.filter(InputPath::is_on_disk).map(|path| path.to_path_buf()).collect::<Vec<_>>())
+        Self::from_paths(all.filter(InputPath::is_on_disk).map(|path| path.to_path_buf()))
     }
 
     /// Returns the first file that has changed since it was stamped.
@@ -50,9 +52,8 @@ impl Stamps {
     }
 
     /// Records the stamps of `paths`, descending into directories.
-    fn from_paths<'p>(paths: impl IntoIterator<Item = &'p PathBuf>) -> Self {
-        let files =
-            paths.into_iter().flat_map(|path| if path.is_dir() { list_files(path) } else { vec![path.clone()] });
+    fn from_paths(paths: impl IntoIterator<Item = PathBuf>) -> Self {
+        let files = paths.into_iter().flat_map(|path| if path.is_dir() { list_files(&path) } else { vec![path] });
         Self(files.filter_map(|file| Some((file.clone(), stamp(&file)?))).collect())
     }
 }
@@ -83,6 +84,17 @@ enum Destination {
     Identical,
     /// A different draft that has not been edited since it was written.
     Unedited(Digests, Stamps),
+}
+
+impl Destination {
+    /// Returns `true` if this is an unedited draft that has all published sources of the result in `out`.
+    fn is_needed_by(&self, out: &Path) -> bool {
+        let Self::Unedited(digests, _) = self else { return false };
+        record_at(out).is_ok_and(|record| {
+            let mut published = record.sources.iter().filter(|source| !source.sha256.is_empty());
+            published.all(|source| digests.get(&source.path) == Some(&source.sha256))
+        })
+    }
 }
 
 /// A drafted election folder that has not been moved into place yet. Dropping it removes everything that it created.
@@ -159,11 +171,11 @@ impl DraftedFolder {
         for (name, digest) in previous.iter().filter(|(name, digest)| self.digests.get(*name) != Some(digest)) {
             let (from, to) = (self.dir.join(name), staged.join(HISTORY).join(digest));
             if !to.exists() {
-                link_or_copy(&from, &to).map_err(|error| io_error(&msg!("verb-copy"), &from, &error))?;
+                link_or_copy(&from, &to).map_err(copy_error(&from))?;
                 self.carried_over.push(digest.clone());
             }
         }
-        staging::sync_folder(&staged.join(HISTORY)).map_err(|error| io_error(&msg!("verb-write"), staged, &error))
+        staging::sync_folder(&staged.join(HISTORY)).map_err(write_error(staged))
     }
 
     /// Deletes the carried-over files that no nearby result needs any longer.
@@ -207,16 +219,15 @@ impl DraftedFolder {
                 staging::put(&staged, dir, false)?;
                 write().inspect_err(|_| drop(fs::rename(dir, &staged)))
             }
-            Destination::Unedited(digests, stamps) => {
+            Destination::Unedited(_, stamps) => {
                 // Results named `town` and `town-result` both map to `town-election`.
                 let name = base_name(&self.out)?;
                 let mut results = [format!("{name}-result"), name].map(|name| dir.with_file_name(name)).into_iter();
-                if let Some(other) = results.find(|other| *other != self.out && has_matching_sources(other, digests)) {
-                    let (dir, other) = (dir.display(), other.display());
-                    return Err(msg!("output-needed-by-result", dir, other).into());
+                if let Some(other) = results.find(|other| *other != self.out && self.existing.is_needed_by(other)) {
+                    return Err(msg!("output-needed-by-result", dir = dir.display(), other = other.display()).into());
                 }
                 let _lock = staging::hold(dir).map_err(|error| staging::overtaken(dir, error))?;
-                if Stamps::from_paths([dir]) != *stamps {
+                if Stamps::from_paths([dir.clone()]) != *stamps {
                     return Err(edited_folder_error(dir, &self.out));
                 }
                 staging::put(&staged, dir, true)?;
@@ -230,15 +241,14 @@ impl DraftedFolder {
     /// Moves the folder of an uncertified election into place and returns its path. Uses `NAME-undecided` instead if
     /// the existing folder is needed to verify the result in `out`.
     pub(crate) fn commit_undecided(mut self) -> Result<PathBuf, Error> {
-        if matches!(&self.existing, Destination::Unedited(digests, _) if has_matching_sources(&self.out, digests)) {
+        if self.existing.is_needed_by(&self.out) {
             // The history stays in the folder that belongs to the existing result.
             if let Some(history) = self.staging.as_ref().map(|staging| staging.join("folder").join(HISTORY)) {
-                fs::remove_dir_all(&history).map_err(|error| io_error(&msg!("verb-write"), &history, &error))?;
+                fs::remove_dir_all(&history).map_err(write_error(&history))?;
             }
             self.dir.set_file_name(format!("{}-undecided", base_name(&self.out)?));
             self.existing = inspect_destination(&self.dir, &self.election, &self.digests, &self.originals, &self.out)?;
-            if matches!(&self.existing, Destination::Unedited(digests, _) if has_matching_sources(&sibling_result_path(&self.dir), digests))
-            {
+            if self.existing.is_needed_by(&sibling_result_path(&self.dir)) {
                 return Err(edited_folder_error(&self.dir, &self.out));
             }
         }
@@ -281,7 +291,7 @@ fn draft_digests(inputs: &[(InputPath, String)], toml: &str, loaded: &Loaded) ->
     let counted: BTreeMap<_, _> = sources.map(|source| (&source.path, &source.sha256)).collect();
     let files = inputs.iter().map(|(from, name)| {
         let digest = counted.get(name).map_or_else(|| from.sha256(), |digest| Ok((*digest).clone()));
-        Ok((name.clone(), digest.map_err(|error| io_error(&msg!("verb-read"), from, &error))?))
+        Ok((name.clone(), digest.map_err(read_error(from))?))
     });
     files.chain([Ok((TOML.to_owned(), digest::sha256(toml.as_bytes())))]).collect()
 }
@@ -304,18 +314,18 @@ fn format_digests(digests: &Digests) -> String {
 /// Compares the contents of `dir` with the `expected` digests. Returns an error if they differ and must not be
 /// replaced.
 fn inspect_destination(
-    dir: &PathBuf,
+    dir: &Path,
     election: &Election,
     expected: &Digests,
     originals: &[PathBuf],
     out: &Path,
 ) -> Result<Destination, Error> {
     let Ok(metadata) = dir.symlink_metadata() else { return Ok(Destination::Absent) };
-    if !dir.join("election.toml").is_file() {
-        return Err(crate::paths::already_exists_error(dir));
+    if !dir.join(TOML).is_file() {
+        return Err(already_exists_error(dir));
     }
-    let stamps = Stamps::from_paths([dir]);
-    let Some(found) = folder_digests(dir) else { return Err(edited_folder_error(dir, out)) };
+    let stamps = Stamps::from_paths([dir.to_owned()]);
+    let found = folder_digests(dir).ok_or_else(|| edited_folder_error(dir, out))?;
     if found == *expected {
         return Ok(Destination::Identical);
     }
@@ -323,10 +333,9 @@ fn inspect_destination(
     if !metadata.is_dir() || manifest.split_once('\n').is_none_or(|(_, written)| written != format_digests(&found)) {
         return Err(edited_folder_error(dir, out));
     }
-    let root = fs::canonicalize(dir).map_err(|error| io_error(&msg!("verb-read"), dir, &error))?;
+    let root = fs::canonicalize(dir).map_err(read_error(dir))?;
     if let Some(file) = originals.iter().find(|file| fs::canonicalize(file).is_ok_and(|file| file.starts_with(&root))) {
-        let (file, dir) = (file.display(), dir.display());
-        return Err(msg!("input-inside-output", file, dir).into());
+        return Err(msg!("input-inside-output", file = file.display(), dir = dir.display()).into());
     }
     reject_other_election(dir, &found, election, expected)?;
     Ok(Destination::Unedited(found, stamps))
@@ -339,7 +348,7 @@ fn reject_other_election(dir: &Path, found: &Digests, election: &Election, expec
     if found.iter().all(|(name, digest)| name == TOML || kept.contains(digest)) {
         return Ok(());
     }
-    let toml = fs::read(dir.join(TOML)).map_err(|error| io_error(&msg!("verb-read"), &dir.join(TOML), &error))?;
+    let toml = fs::read(dir.join(TOML)).map_err(read_error(&dir.join(TOML)))?;
     let other = ElectionFile::new(&toml)?.settings()?.election;
     if is_same_election((&other, found.keys().map(String::as_str)), (election, expected.keys().map(String::as_str))) {
         return Ok(());
@@ -347,18 +356,9 @@ fn reject_other_election(dir: &Path, found: &Digests, election: &Election, expec
     Err(RecordError::occupied_by(dir, &other).into())
 }
 
-/// Returns `true` if `result` contains a result whose published source digests all match `digests`.
-fn has_matching_sources(result: &Path, digests: &Digests) -> bool {
-    record_at(result).is_ok_and(|record| {
-        let mut published = record.sources.iter().filter(|source| !source.sha256.is_empty());
-        published.all(|source| digests.get(&source.path) == Some(&source.sha256))
-    })
-}
-
 fn edited_folder_error(folder: &Path, out: &Path) -> Error {
     let command = format!("saylau certify {} --out {}", shell_word(folder), shell_word(out));
-    let folder = folder.display();
-    msg!("folder-may-have-edits", folder, command).into()
+    msg!("folder-may-have-edits", folder = folder.display(), command).into()
 }
 
 pub(crate) fn input_changed_error(file: &Path) -> Error {

@@ -1,6 +1,5 @@
 //! Recounts an election folder in the state that it had when a given result was produced.
 
-use saylau_i18n::message::msg;
 use saylau_ingest::{Loaded, Options};
 use saylau_record::record::Record;
 use saylau_record::signatures;
@@ -10,7 +9,8 @@ use saylau_sources::input::InputPath;
 use crate::Error;
 use crate::election_folder::TOML;
 use crate::history::History;
-use crate::paths::io_error;
+use crate::paths::read_error;
+use crate::plan::find_file;
 
 /// The input files of a result, reconstructed from an election folder that has been amended since.
 pub(crate) struct EarlierState {
@@ -47,12 +47,8 @@ impl EarlierState {
     }
 
     pub(crate) fn count(&self, folder: &InputPath, options: &Options) -> Result<Loaded, Error> {
-        let toml = self
-            .files
-            .iter()
-            .find(|(_, name)| name == TOML)
-            .map_or_else(|| folder.join(TOML), |(path, _)| path.clone());
-        let text = toml.read_to_string().map_err(|error| io_error(&msg!("verb-read"), &toml, &error))?;
+        let toml = find_file(&self.files, TOML).cloned().unwrap_or_else(|| folder.join(TOML));
+        let text = toml.read_to_string().map_err(read_error(&toml))?;
         Ok(saylau_ingest::Digests::Compute
             .load(&text, &self.files, options)
             .map_err(|error| error.in_folder(folder))?)

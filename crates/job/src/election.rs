@@ -217,11 +217,11 @@ impl Election {
 
 impl fmt::Debug for Election {
     fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
-        let (kind, date) = (self.settings.choices.kind, self.settings.choices.date);
+        let choices = &self.settings.choices;
         formatter
             .debug_struct("Election")
-            .field("kind", &kind)
-            .field("date", &date)
+            .field("kind", &choices.kind)
+            .field("date", &choices.date)
             .field("inputs", &self.inputs)
             .finish_non_exhaustive()
     }

@@ -7,14 +7,13 @@ use std::iter;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use saylau_i18n::message::msg;
 use saylau_record::staging::{Staging, parent, sync_folder, write_file};
 use saylau_sources::early_copy::{EarlyCopy, mode};
 use saylau_sources::input::InputPath;
 use tempfile::TempPath;
 
 use crate::history::HISTORY;
-use crate::paths::{already_exists_error, io_error, relative_name};
+use crate::paths::{already_exists_error, copy_error, create_error, read_error, relative_name, write_error};
 use crate::{Error, Plan};
 
 pub(crate) const TOML: &str = saylau_manifest::FILE;
@@ -111,8 +110,8 @@ pub(crate) fn has_same_contents(a: &InputPath, b: &Path) -> bool {
         if a.length() != Some(b.metadata()?.len()) {
             return Ok(false);
         }
-        let (a, b) = (a.open()?, File::open(b)?);
-        let (mut a, mut b) = (BufReader::with_capacity(1 << 16, a), BufReader::with_capacity(1 << 16, b));
+        let mut a = BufReader::with_capacity(1 << 16, a.open()?);
+        let mut b = BufReader::with_capacity(1 << 16, File::open(b)?);
         loop {
             let (chunk_a, chunk_b) = (a.fill_buf()?, b.fill_buf()?);
             let length = chunk_a.len().min(chunk_b.len());
@@ -151,36 +150,34 @@ fn write_folder(out: &Path, copies: &Copies, texts: &[(&str, &str)]) -> Result<V
 
 /// Creates the directory `dir`, writes `copies` and `texts` into it, and syncs it to disk.
 pub(crate) fn populate_dir(dir: &Path, copies: &Copies, texts: &[(&str, &str)]) -> Result<(), Error> {
-    fs::create_dir(dir).map_err(|error| io_error(&msg!("verb-create"), dir, &error))?;
+    fs::create_dir(dir).map_err(create_error(dir))?;
     if copies.is_private {
-        make_private(dir).map_err(|error| io_error(&msg!("verb-create"), dir, &error))?;
+        make_private(dir).map_err(create_error(dir))?;
     }
     // Use each early copy only once, so that a file copied under two names does not end up hard-linked.
     let mut early = copies.early.clone();
     for (from, name) in &copies.files {
-        let (read_error, to) = (|error| io_error(&msg!("verb-read"), from, &error), &dir.join(name));
-        if let Some(copy) = early.remove(&**from).filter(|_| from.is_on_disk()) {
-            let kept = fs::create_dir_all(parent(to)).and_then(|()| copy.keep_as(to));
-            if kept.map_err(|error| io_error(&msg!("verb-copy"), from, &error))? {
-                if copies.is_private {
-                    make_private(to).map_err(|error| io_error(&msg!("verb-copy"), from, &error))?;
-                }
-                continue;
+        let to = &dir.join(name);
+        if let Some(copy) = early.remove(&**from).filter(|_| from.is_on_disk())
+            && fs::create_dir_all(parent(to)).and_then(|()| copy.keep_as(to)).map_err(copy_error(from))?
+        {
+            if copies.is_private {
+                make_private(to).map_err(copy_error(from))?;
             }
+            continue;
         }
         let result = if from.is_on_disk() {
-            let file = File::open(&**from).map_err(read_error)?;
+            let file = File::open(&**from).map_err(read_error(from))?;
             file.metadata().and_then(|original| copy(file, copies.limit(mode(&original)), to))
         } else {
-            copy(from.open().map_err(read_error)?, copies.limit(copies.mode), to)
+            copy(from.open().map_err(read_error(from))?, copies.limit(copies.mode), to)
         };
-        result.map_err(|error| io_error(&msg!("verb-copy"), from, &error))?;
+        result.map_err(copy_error(from))?;
     }
     for (name, text) in texts {
-        write_file(&dir.join(name), text.as_bytes())
-            .map_err(|error| io_error(&msg!("verb-write"), name.as_ref(), &error))?;
+        write_file(&dir.join(name), text.as_bytes()).map_err(write_error(name.as_ref()))?;
     }
-    sync_folder(dir).map_err(|error| io_error(&msg!("verb-write"), dir, &error))
+    sync_folder(dir).map_err(write_error(dir))
 }
 
 /// Removes all permissions for `path` except its owner's.
@@ -224,7 +221,7 @@ impl NewParents {
         let dir = parent(path);
         let missing = dir.ancestors().take_while(|folder| folder.symlink_metadata().is_err());
         let new = Self(missing.map(Path::to_owned).collect());
-        fs::create_dir_all(dir).map_err(|error| io_error(&msg!("verb-create"), dir, &error))?;
+        fs::create_dir_all(dir).map_err(create_error(dir))?;
         Ok(new)
     }
 }
@@ -252,7 +249,7 @@ impl PlacedFiles {
         // Another process may have just created the file. Do not overwrite it.
         result.map_err(|error| match error.kind() {
             io::ErrorKind::AlreadyExists => already_exists_error(to),
-            _ => io_error(&msg!("verb-write"), to, &error),
+            _ => write_error(to)(error),
         })?;
         self.files.push(to.to_owned());
         Ok(())
@@ -262,15 +259,13 @@ impl PlacedFiles {
     fn sync(&self, root: &Path) -> Result<(), Error> {
         let ancestors = self.files.iter().flat_map(|file| file.ancestors().skip(1));
         let folders: BTreeSet<&Path> = ancestors.filter(|folder| folder.starts_with(root)).collect();
-        folders
-            .iter()
-            .try_for_each(|folder| sync_folder(folder).map_err(|error| io_error(&msg!("verb-write"), folder, &error)))
+        folders.iter().try_for_each(|folder| sync_folder(folder).map_err(write_error(folder)))
     }
 }
 
 impl Drop for PlacedFiles {
     fn drop(&mut self) {
-        for file in self.files.drain(..) {
+        for file in &self.files {
             let _ = fs::remove_file(file);
         }
     }

@@ -4,7 +4,7 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 
 use saylau_i18n::message::{Message, ToMessage, msg};
-use saylau_ingest::import::ImportError;
+use saylau_ingest::import::{ImportError, joined};
 use saylau_record::certification::Certification;
 use saylau_report::Refusal;
 use saylau_sources::error::{Error as InputError, ErrorKind as InputErrorKind};
@@ -18,9 +18,11 @@ use crate::{Decided, Finding, Question, Reading};
 /// `Display` formats the error in English. Use [`text`](Self::text) for other languages.
 pub struct Error(Box<Inner>);
 
+type Cause = dyn std::error::Error + Send + Sync;
+
 struct Inner {
     message: Message,
-    cause: Box<dyn std::error::Error + Send + Sync>,
+    cause: Box<Cause>,
     is_undecided: bool,
     /// Whether fixing the error requires editing `election.toml`.
     needs_toml: bool,
@@ -145,14 +147,9 @@ impl Error {
             return self;
         }
         let advice = msg!("hint-run-init");
-        let with_advice = |text: &dyn Fn(Language) -> Option<String>| {
-            Message::in_each_language(|language| {
-                text(language).into_iter().chain([advice.get(language).to_owned()]).collect::<Vec<_>>().join("; ")
-            })
-        };
         self.0.cause = match self.0.cause.downcast::<InputError>() {
             Ok(error) => {
-                let help = with_advice(&|language| error.help_in(language).map(str::to_owned));
+                let help = joined(help_message(&error).into_iter().chain([advice.clone()]), "; ");
                 let message = bare_message(&error);
                 let error = if error.file() == TOML { InputError::new(error.kind(), "", message) } else { *error };
                 self.0.message = error.to_message();
@@ -160,8 +157,7 @@ impl Error {
             }
             Err(other) => other,
         };
-        let message = &self.0.message;
-        self.0.message = with_advice(&|language| Some(message.get(language).to_owned()));
+        self.0.message = joined([self.0.message.clone(), advice], "; ");
         self
     }
 }
@@ -169,8 +165,8 @@ impl Error {
 #[doc(hidden)]
 impl<E: ToMessage + std::error::Error + Send + Sync + 'static> From<E> for Error {
     fn from(error: E) -> Self {
-        let (message, cause): (_, Box<dyn std::error::Error + Send + Sync>) = (error.to_message(), Box::new(error));
-        let cause: Box<dyn std::error::Error + Send + Sync> = match cause.downcast().map(|error| *error) {
+        let (message, cause): (_, Box<Cause>) = (error.to_message(), Box::new(error));
+        let cause: Box<Cause> = match cause.downcast().map(|error| *error) {
             Ok(ImportError::File(error)) => error,
             Ok(ImportError::Usage(message)) => Box::new(message),
             Ok(questions) => Box::new(questions),
@@ -225,7 +221,7 @@ impl Error {
     }
 
     /// Returns the underlying error.
-    pub fn cause(&self) -> &(dyn std::error::Error + Send + Sync + 'static) {
+    pub fn cause(&self) -> &Cause {
         self.0.cause.as_ref()
     }
 
@@ -241,4 +237,11 @@ impl Error {
 /// Returns the message of `error` without its location and help.
 pub(crate) fn bare_message(error: &InputError) -> Message {
     Message::in_each_language(|language| error.message_in(language).to_owned())
+}
+
+/// Returns the help of `error`, if it has any.
+pub(crate) fn help_message(error: &InputError) -> Option<Message> {
+    error
+        .help_text()
+        .map(|_| Message::in_each_language(|language| error.help_in(language).unwrap_or_default().to_owned()))
 }

@@ -3,12 +3,11 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use saylau_i18n::message::msg;
 use saylau_record::staging::{Staging, parent, rename, sync_folder};
 
 use crate::Error;
 use crate::election_folder::{Copies, NewParents, link_or_copy, populate_dir};
-use crate::paths::io_error;
+use crate::paths::write_error;
 
 /// A change to a folder that is rolled back on drop unless committed. Rolling back needs no free disk space.
 pub(crate) struct FolderChange {
@@ -37,13 +36,13 @@ impl FolderChange {
         let mut change = Self { moves: Vec::new(), _staging: staging };
         for name in copies.names() {
             let to = dir.join(name);
-            let write_error = |error| io_error(&msg!("verb-write"), &to, &error);
+            let failed = write_error(&to);
             let (backup, parents) = (to.exists().then(|| backups.join(name)), NewParents::create(&to)?);
-            backup.iter().try_for_each(|backup| link_or_copy(&to, backup)).map_err(write_error)?;
-            rename(&staged.join(name), &to).map_err(write_error)?;
+            backup.iter().try_for_each(|backup| link_or_copy(&to, backup)).map_err(failed)?;
+            rename(&staged.join(name), &to).map_err(failed)?;
             change.moves.push(Move { to: to.clone(), backup, _parents: parents });
             // Sync after each move, so that after a power failure no file exists without the files moved before it.
-            sync_folder(parent(&to)).map_err(write_error)?;
+            sync_folder(parent(&to)).map_err(failed)?;
         }
         Ok(change)
     }

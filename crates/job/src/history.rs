@@ -22,7 +22,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::Error;
 use crate::election_folder::TOML;
-use crate::paths::io_error;
+use crate::paths::read_error;
 
 /// The name of the history directory inside an election folder. It is hidden, so file patterns in `election.toml` never
 /// match it.
@@ -122,7 +122,7 @@ impl History {
     pub(crate) fn load(folder: &InputPath) -> Result<Self, Error> {
         let (folder, mut history) = (folder.join(HISTORY), Self::default());
         let entries = if folder.is_dir() { folder.read_dir() } else { Ok(Vec::new()) };
-        for (name, entry) in entries.map_err(|error| io_error(&msg!("verb-read"), &folder, &error))? {
+        for (name, entry) in entries.map_err(read_error(&folder))? {
             let (path, name) = (folder.join(&name), name.to_string_lossy().into_owned());
             match entry {
                 Entry::File if name == STATES => history.states = read_states(&path)?,
@@ -173,7 +173,7 @@ impl History {
         let mut files = Digests::new();
         for (name, path) in names.chain([TOML]).map(|name| (name, folder.join(name))).filter(|(_, path)| path.is_file())
         {
-            let digest = path.sha256().map_err(|error| io_error(&msg!("verb-read"), &path, &error))?;
+            let digest = path.sha256().map_err(read_error(&path))?;
             self.copies.entry(digest.clone()).or_insert(path);
             files.insert(name.to_owned(), digest);
         }
@@ -216,11 +216,9 @@ pub(crate) fn in_memory_file(name: &str, bytes: Vec<u8>) -> (InputPath, String) 
 }
 
 fn read_states(path: &InputPath) -> Result<Vec<State>, Error> {
-    let bytes = path.read().map_err(|error| io_error(&msg!("verb-read"), path, &error))?;
-    serde_json::from_slice(&bytes).map_err(|error| {
-        let (path, line) = (path.display(), error.line());
-        msg!("history-damaged", path, line).into()
-    })
+    let bytes = path.read().map_err(read_error(path))?;
+    serde_json::from_slice(&bytes)
+        .map_err(|error| msg!("history-damaged", path = path.display(), line = error.line()).into())
 }
 
 /// Returns `true` if the history should keep a copy of `source`.

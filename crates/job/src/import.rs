@@ -14,8 +14,8 @@ use tempfile::TempDir;
 use crate::amend::{Editor, is_same_file, lower_commissions};
 use crate::election_folder::TOML;
 use crate::paths::relative_name;
-use crate::pipes::buffer_if_pipe;
-use crate::plan::Plan;
+use crate::pipes::buffer_pipes;
+use crate::plan::{Plan, find_file};
 use crate::request::Request;
 use crate::side_tables::{SideTable, roll};
 
@@ -67,10 +67,8 @@ pub(crate) fn plan_folder(folder: &InputPath, request: &Request) -> Result<Plan,
     plan.is_stored = true;
     let plan = Editor::amend(plan, &request)?;
     if let Ok(loaded) = &plan.count {
-        let file = |name: &str| plan.files.iter().find(|(_, other)| other == name).map(|(path, _)| path.clone());
-        check_folder(&plan.toml, &file, loaded, &request.options)?;
-        check_keys(loaded)?;
-        check_voters(loaded)?;
+        let file = |name: &str| find_file(&plan.files, name).cloned();
+        check_count(&plan.toml, &file, loaded, &request.options)?;
     }
     Ok(plan)
 }
@@ -78,7 +76,16 @@ pub(crate) fn plan_folder(folder: &InputPath, request: &Request) -> Result<Plan,
 /// Runs the importer's checks on the count of an unchanged election folder.
 pub(crate) fn check_stored(folder: &InputPath, loaded: &Loaded, options: &Options) -> Result<(), ImportError> {
     let file = |name: &str| Some(folder.join(name)).filter(InputPath::is_file);
-    check_folder(&read_manifest(folder)?, &file, loaded, options)?;
+    check_count(&read_manifest(folder)?, &file, loaded, options)
+}
+
+fn check_count(
+    toml: &str,
+    file: &(dyn Fn(&str) -> Option<InputPath> + Sync),
+    loaded: &Loaded,
+    options: &Options,
+) -> Result<(), ImportError> {
+    check_folder(toml, file, loaded, options)?;
     check_keys(loaded)?;
     check_voters(loaded)
 }
@@ -100,10 +107,7 @@ fn read_manifest(folder: &InputPath) -> Result<String, Error> {
 
 /// Returns the files of the first round and those of the runoff.
 fn vote_files(request: &Request, piped: &mut Option<TempDir>) -> Result<(Vec<InputPath>, Vec<InputPath>), Error> {
-    let mut resolve = |paths: &[InputPath]| {
-        let paths = paths.iter().map(|path| buffer_if_pipe(path, piped)).collect::<Result<Vec<_>, _>>()?;
-        request.without_side_tables(paths)
-    };
+    let mut resolve = |paths| request.without_side_tables(buffer_pipes(paths, piped)?);
     Ok((resolve(request.paths)?, resolve(&request.details.second_round)?))
 }
 

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use saylau_i18n::Words;
 use saylau_i18n::message::{Message, msg};
 use saylau_i18n::wording::{self, Names};
+use saylau_ingest::import::joined;
 use saylau_record::certification::Certification;
 use saylau_tally::election::Election;
 use saylau_tally::finding::Code;
@@ -69,19 +70,20 @@ impl Unresolved<'_> {
     fn to_question(&self) -> Option<Question> {
         let Self { election, contest, determination, question } = *self;
         let words = Words::of(Language::English);
-        let names = Names::new(election, contest, &determination.constituency, &words);
+        let paper_names = Names::new(election, contest, &determination.constituency, &words);
         let lacks_order =
-            determination.steps.last().is_some_and(|step| !wording::unregistered(step, &names).is_empty());
+            determination.steps.last().is_some_and(|step| !wording::unregistered(step, &paper_names).is_empty());
         let among: Vec<&str> = question.among.iter().map(Id::as_str).collect();
         let is_single_sitting = election.contest(contest).is_some_and(|contest| contest.constituencies.len() == 1);
+        // The names are spelt as `--lot` accepts them.
+        let names = question.among.iter().map(|id| self.name(id, Language::English)).collect::<Vec<_>>().join("; ");
         let for_option = Question::for_option;
         Some(match (question.kind, &among[..]) {
             (QuestionKind::MissingFigure, ["on_list"]) => for_option(msg!("need-eligible-voters"), "voters", "N"),
-            (QuestionKind::MissingFigure, ["present"]) => for_option(
-                msg!("need-electors-present"),
-                if is_single_sitting { "present" } else { "voters" },
-                if is_single_sitting { "N" } else { "FILE" },
-            ),
+            (QuestionKind::MissingFigure, ["present"]) if is_single_sitting => {
+                for_option(msg!("need-electors-present"), "present", "N")
+            }
+            (QuestionKind::MissingFigure, ["present"]) => for_option(msg!("need-electors-present"), "voters", "FILE"),
             (QuestionKind::MissingFigure, _) => return None,
             (QuestionKind::Reading, ["constitutional-amendment", _]) => {
                 let to_answer = |(value, meaning)| new_answer(&[("amends-constitution", value)], meaning);
@@ -90,33 +92,28 @@ impl Unresolved<'_> {
                 Question { answers, ..for_option(text, "amends-constitution", "ANSWER") }
             }
             (QuestionKind::Seat, _) if lacks_order => for_option(msg!("need-registration-order"), "candidates", "FILE"),
-            _ if !wording::allows_lot(question, &determination.steps) => self.choice_question(
-                msg!("need-ruling", names = self.tied_names()),
-                &msg!("then-enter-ruling"),
-                "ruling",
-            ),
+            _ if !wording::allows_lot(question, &determination.steps) => {
+                self.choice_question(msg!("need-ruling", names), msg!("then-enter-ruling"), "ruling")
+            }
             (kind, _) => {
                 let text = match kind {
-                    QuestionKind::Elimination => msg!("draw-lot-elimination", names = self.tied_names()),
-                    QuestionKind::Surplus => {
-                        msg!("draw-lot-surplus", names = self.tied_names())
-                    }
-                    QuestionKind::RunoffPair => msg!("draw-lot-runoff", names = self.tied_names()),
-                    _ => msg!("draw-lot-winner", names = self.tied_names()),
+                    QuestionKind::Elimination => msg!("draw-lot-elimination", names),
+                    QuestionKind::Surplus => msg!("draw-lot-surplus", names),
+                    QuestionKind::RunoffPair => msg!("draw-lot-runoff", names),
+                    _ => msg!("draw-lot-winner", names),
                 };
-                self.choice_question(text, &msg!("then-enter-lot"), "lot")
+                self.choice_question(text, msg!("then-enter-lot"), "lot")
             }
         })
     }
 
     /// Creates a question that is answered by choosing among the tied options.
-    fn choice_question(&self, text: Message, instruction: &Message, option: &str) -> Question {
+    fn choice_question(&self, text: Message, instruction: Message, option: &str) -> Question {
         let choose = usize::try_from(self.question.choose).unwrap_or(1);
         let to_answer = |id: &Id| {
             new_answer(&[(option, id.as_str())], Message::in_each_language(|language| self.name(id, language)))
         };
-        let advice =
-            Message::in_each_language(|language| format!("{} {}", text.get(language), instruction.get(language)));
+        let advice = joined([text.clone(), instruction], " ");
         let options = vec![format!("--{option} NAME"); choose].join(" ");
         Question {
             check: None,
@@ -134,11 +131,6 @@ impl Unresolved<'_> {
             self.election.contests.iter().filter_map(|contest| contest.constituency(&self.determination.constituency));
         let option = papers.find_map(|paper| paper.option(id));
         visible(option.map_or(id.as_str(), |option| option.name.get(language))).into_owned()
-    }
-
-    /// Returns the names of the tied options, spelt as `--lot` accepts them.
-    fn tied_names(&self) -> String {
-        self.question.among.iter().map(|id| self.name(id, Language::English)).collect::<Vec<_>>().join("; ")
     }
 }
 
@@ -159,14 +151,14 @@ impl Question {
         let accept_options: Vec<String> = acceptable.map(|finding| format!("--accept {}", finding.code)).collect();
         let meaning = describe_acceptance(certification);
         let to_question = |(finding, localised): (&saylau_tally::finding::Finding, Finding)| {
-            let (meaning, is_acceptable) = (meaning.clone(), !finding.lacks_figures());
+            let is_acceptable = !finding.lacks_figures();
             let accept_answer = placeholder_answer(&[("accept", &finding.code), ("reason", "TEXT")], meaning.clone());
             Self {
                 check: None,
                 text: Message::in_each_language(|language| localised.text(language)),
                 answers: is_acceptable.then_some(accept_answer).into_iter().collect(),
                 choose: 1,
-                advice: is_acceptable.then(|| (meaning, format!("{} --reason TEXT", accept_options.join(" ")))),
+                advice: is_acceptable.then(|| (meaning.clone(), format!("{} --reason TEXT", accept_options.join(" ")))),
             }
         };
         distinct.iter().zip(Finding::collect_sorted(&distinct, &[], certification.election)).map(to_question).collect()

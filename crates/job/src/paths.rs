@@ -1,5 +1,6 @@
 //! Default output paths and file system error messages.
 
+use std::ffi::OsStr;
 use std::io;
 use std::path::{Path, PathBuf};
 
@@ -36,14 +37,9 @@ pub fn missing_output_error() -> Error {
 pub fn sibling_result_path(folder: &Path) -> PathBuf {
     // Remove any trailing slash, so that `-result` does not end up inside the folder.
     let folder: PathBuf = folder.components().collect();
-    match folder.file_name() {
-        Some(name) => {
-            let mut name = name.to_owned();
-            name.push("-result");
-            folder.with_file_name(name)
-        }
-        None => folder.join("../result"),
-    }
+    let Some(mut name) = folder.file_name().map(OsStr::to_owned) else { return folder.join("../result") };
+    name.push("-result");
+    folder.with_file_name(name)
 }
 
 /// Returns the folder name for a result that aggregates other results, and so cannot be named after any one input.
@@ -60,6 +56,31 @@ pub fn already_exists_error(path: &Path) -> Error {
 /// Returns the error for a failed file operation. `what` is the verb, such as "read".
 pub fn io_error(what: &Message, path: &Path, error: &io::Error) -> Error {
     msg!("file-operation-failed", what, path = path.display(), error).into()
+}
+
+/// Returns a function that describes a failure to read `path`.
+pub(crate) fn read_error(path: &Path) -> impl Fn(io::Error) -> Error + Copy {
+    move |error| io_error(&msg!("verb-read"), path, &error)
+}
+
+/// Returns a function that describes a failure to write `path`.
+pub(crate) fn write_error(path: &Path) -> impl Fn(io::Error) -> Error + Copy {
+    move |error| io_error(&msg!("verb-write"), path, &error)
+}
+
+/// Returns a function that describes a failure to create `path`.
+pub(crate) fn create_error(path: &Path) -> impl Fn(io::Error) -> Error + Copy {
+    move |error| io_error(&msg!("verb-create"), path, &error)
+}
+
+/// Returns a function that describes a failure to copy `path`.
+pub(crate) fn copy_error(path: &Path) -> impl Fn(io::Error) -> Error + Copy {
+    move |error| io_error(&msg!("verb-copy"), path, &error)
+}
+
+/// Prefixes `reason` with the path that it is about.
+pub(crate) fn about_path(path: &Path, reason: &Message) -> Message {
+    msg!("with-detail", text = path.display(), detail = reason)
 }
 
 /// Returns `true` if `path` contains an `election.toml`.

@@ -16,11 +16,12 @@ fn is_pipe(path: &InputPath) -> bool {
     (path.as_os_str() == "-" && path.is_on_disk()) || path.metadata().is_ok_and(|(entry, _)| entry == Entry::Other)
 }
 
-/// Returns a path that can be read repeatedly: `path` itself, or for a pipe a copy in the temporary folder `piped`.
-pub(crate) fn buffer_if_pipe(path: &InputPath, piped: &mut Option<TempDir>) -> Result<InputPath, Error> {
-    if !is_pipe(path) {
-        return Ok(path.clone());
-    }
+/// Returns paths that can be read repeatedly: each pipe is replaced with a copy in the temporary folder `piped`.
+pub(crate) fn buffer_pipes(paths: &[InputPath], piped: &mut Option<TempDir>) -> Result<Vec<InputPath>, Error> {
+    paths.iter().map(|path| if is_pipe(path) { buffer(path, piped) } else { Ok(path.clone()) }).collect()
+}
+
+fn buffer(path: &InputPath, piped: &mut Option<TempDir>) -> Result<InputPath, Error> {
     let copies = match piped {
         Some(copies) => copies,
         None => {
@@ -34,12 +35,8 @@ pub(crate) fn buffer_if_pipe(path: &InputPath, piped: &mut Option<TempDir>) -> R
         (Box::new(path.open().map_err(|error| explain(&name, error))?), path.file_name().unwrap_or("pipe".as_ref()))
     };
     let copy = copies.path().join(file_name);
-    File::create_new(&copy)
-        .and_then(|mut to| io::copy(&mut from, &mut to))
-        .map_err(|error| copy_error(&name, &error))?;
+    File::create_new(&copy).and_then(|mut to| io::copy(&mut from, &mut to)).map_err(|error| {
+        Error::new(ErrorKind::Unreadable, name, msg!("temporary-copy-failed", error)).help(msg!("hint-temporary-space"))
+    })?;
     Ok(path.store().at(copy))
-}
-
-fn copy_error(name: &str, error: &io::Error) -> Error {
-    Error::new(ErrorKind::Unreadable, name, msg!("temporary-copy-failed", error)).help(msg!("hint-temporary-space"))
 }

@@ -9,7 +9,7 @@ use saylau_sources::error::Error;
 use saylau_sources::input::{InputPath, Store};
 use saylau_tally::text::{Language, visible};
 use tempfile::TempDir;
-use toml_edit::{Item, Table};
+use toml_edit::Table;
 
 use crate::amend::text::ElectionText;
 use crate::election_folder::TOML;
@@ -100,7 +100,7 @@ impl Plan {
         };
         let line = |table: &Table| {
             let text = table.get("text")?;
-            let line = text.as_str().or_else(|| text.get(language.code()).and_then(Item::as_str))?;
+            let line = text.as_str().or_else(|| text.get(language.code())?.as_str())?;
             Some(visible(line.trim_end_matches('.')).into_owned())
         };
         text.tables("assumption").iter().filter_map(line).collect()
@@ -166,4 +166,9 @@ impl Plan {
             to.clone_into(file);
         }
     }
+}
+
+/// Returns the location of the file called `name` among the `files` of an election folder.
+pub(crate) fn find_file<'f>(files: &'f [(InputPath, String)], name: &str) -> Option<&'f InputPath> {
+    files.iter().find(|(_, other)| other == name).map(|(path, _)| path)
 }

@@ -53,7 +53,7 @@ impl Question {
 impl From<&import::Question> for Question {
     /// Omits the answers that are only advice.
     fn from(question: &import::Question) -> Self {
-        let answers = || question.answers.iter().filter(|answer| !answer.arguments.is_empty());
+        let answers = question.answers.iter().filter(|answer| !answer.arguments.is_empty());
         let answer = |import::Answer { arguments, meaning }: &import::Answer| Answer {
             options: arguments.iter().map(|argument| (argument.name.to_owned(), argument.value.clone())).collect(),
             meaning: meaning.clone(),
@@ -63,7 +63,7 @@ impl From<&import::Question> for Question {
             check: Some(question.check),
             advice: None,
             text: question.headline(),
-            answers: answers().map(answer).collect(),
+            answers: answers.map(answer).collect(),
             choose: 1,
         }
     }

@@ -56,7 +56,7 @@ pub enum Purpose {
 }
 
 /// Details of an election that its files of votes do not contain.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Default, PartialEq)]
 pub(crate) struct Details {
     pub second_round: Vec<InputPath>,
     pub second_date: Option<Date>,
@@ -78,7 +78,7 @@ pub(crate) struct Details {
 }
 
 /// The value of `--voters`.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, PartialEq)]
 pub(crate) enum Voters {
     /// The number of voters in the only constituency.
     Number(u64),
@@ -87,7 +87,7 @@ pub(crate) enum Voters {
 }
 
 /// The decisions of a commission.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Default, PartialEq)]
 pub(crate) struct Decisions {
     /// The winners of drawn lots, in the order of the ties.
     pub lots: Vec<String>,
@@ -115,14 +115,14 @@ pub(crate) struct Decisions {
 }
 
 /// The control figures that a count must match.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Default, PartialEq)]
 pub(crate) struct Controls {
     pub overall: BTreeMap<&'static str, u64>,
     pub tables: Vec<InputPath>,
 }
 
 /// The options that relate a result to other commissions and results.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[derive(Clone, Default, PartialEq)]
 pub(crate) struct Hierarchy {
     /// The part of the election that is certified, if it is not the whole.
     pub part: Option<String>,
@@ -230,6 +230,18 @@ impl Request<'_> {
         }
         question.answers.push(Answer::new([Argument::new("confirm", entry)], msg!("choice-keep-as-is")));
         Err(question.into())
+    }
+
+    /// Asks a question to which the only answers are to follow `hint` or to pass `entry` to `--confirm`.
+    pub(crate) fn require_confirmation(
+        &self,
+        entry: &str,
+        check: Check,
+        place: &str,
+        text: Message,
+        hint: Message,
+    ) -> Result<(), ImportError> {
+        self.ask_unless_confirmed(entry, Question::new(check, place, text, [Answer::advice(hint)]))
     }
 
     /// Adjusts the kind to the chamber that exists under the applicable law. For an undated outcome that is not saved,

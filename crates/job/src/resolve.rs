@@ -5,7 +5,6 @@ use saylau_ingest::import::{self, ByProfile, DraftChoices, ImportError, Profile,
 use saylau_ingest::{Digests, Loaded, Options};
 use saylau_manifest::manifest::CommissionFormat;
 use saylau_sources::input::{InputPath, Store};
-use saylau_tally::law::Edition;
 
 use crate::import::{inspect_files, plan_files, plan_folder};
 use crate::input::InputKind;
@@ -27,7 +26,6 @@ pub(crate) struct ResolvedElection<'e> {
     pub controls: Controls,
     pub hierarchy: Hierarchy,
     pub members: Option<InputPath>,
-    pub edition: Option<&'static Edition>,
 }
 
 impl Election {
@@ -60,7 +58,6 @@ impl Election {
             ..settings.decisions.clone()
         };
         let (files, members) = (paths(InputKind::Votes), paths(InputKind::Commission).pop());
-        let edition = settings.edition;
         let controls = Controls { tables: paths(InputKind::Controls), ..settings.controls.clone() };
         let hierarchy = Hierarchy {
             lower_commissions: paths(InputKind::LowerCommissions),
@@ -78,7 +75,6 @@ impl Election {
             controls,
             hierarchy,
             members,
-            edition,
         };
         validate::check_option_combinations(&resolved).map(|()| resolved)
     }
@@ -197,7 +193,7 @@ impl ResolvedElection<'_> {
             controls: &self.controls,
             hierarchy: &self.hierarchy,
             commission: self.commission()?,
-            edition: self.edition,
+            edition: settings.edition,
             day: settings.choices.date,
             quorum: settings.quorum,
             options: self.options(),
@@ -214,7 +210,7 @@ impl ResolvedElection<'_> {
     ) -> Result<Plan, Error> {
         let request = self.request(purpose, digests)?;
         validate::check_ranked_options(&request.choices)?;
-        validate::reject_unused_options(&request.choices, self.edition)?;
+        validate::reject_unused_options(&request.choices, self.settings.edition)?;
         match build(&request) {
             Ok(plan) => {
                 let count = plan.count.map_err(|error| self.attribute_error(error));

@@ -181,8 +181,7 @@ impl ElectionResult {
         let to_sign = to_sign
             .transpose()
             .map_err(|error| counted.adapt_error(Error::from(error).with_needs_toml(lacks_commission)))?;
-        let signatures = to_sign.as_ref().map(|to_sign| to_sign.signatures(&keys));
-        let signatures = signatures.transpose()?;
+        let signatures = to_sign.as_ref().map(|to_sign| to_sign.signatures(&keys)).transpose()?;
         let (record, write) = (documents.record(), || Ok(documents.write(out)?));
         let written = match &counted.origin {
             Origin::Drafted(_, plan, stamps) => {

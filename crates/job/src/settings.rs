@@ -104,7 +104,7 @@ pub(crate) fn split_list_threshold(text: &str) -> Option<(&str, &str)> {
 impl Settings {
     pub(crate) fn set(&mut self, option: &str, text: &str) -> Result<(), Message> {
         let (value, owned) = (Value { option, text }, text.to_owned());
-        let Self { choices, details, decisions, .. } = self;
+        let Self { choices, details, decisions, hierarchy, named_files, .. } = self;
         match option {
             "kind" => choices.kind = value.parse_choice(Kind::OF_ELECTION, Kind::name)?,
             "rule" => choices.rule = Some(value.parse_choice(Rule::DECIDING, Rule::name)?),
@@ -124,7 +124,7 @@ impl Settings {
             "votes-each" => choices.votes_each = Some(DraftChoices::parse_votes_each(text)?),
             "profile" => self.profile = Some(owned),
 
-            "second-round" => self.named_files.push((InputKind::SecondRound, owned)),
+            "second-round" => named_files.push((InputKind::SecondRound, owned)),
             "second-date" => details.second_date = Some(value.parse_day()?),
             "round" => {
                 details.is_runoff =
@@ -136,10 +136,10 @@ impl Settings {
                 None if text.bytes().all(|byte| b"0123456789.,".contains(&byte)) => {
                     return Err(msg!("voters-not-integer"));
                 }
-                None => self.named_files.push((InputKind::Voters, owned)),
+                None => named_files.push((InputKind::Voters, owned)),
             },
             "present" => details.present = Some(value.parse_positive()?),
-            "candidates" => self.named_files.push((InputKind::Candidates, owned)),
+            "candidates" => named_files.push((InputKind::Candidates, owned)),
             "amends-constitution" => details.amends_constitution = Some(value.parse_bool()?),
 
             "overvote" => choices.ranked.overvote = Some(value.parse_word()?),
@@ -157,7 +157,7 @@ impl Settings {
             "decided-on" => decisions.day = Some(value.parse_day()?),
             "decided-by" => decisions.author = Some(value.non_empty()?),
             "replace" => decisions.replace = value.parse_bool()?,
-            "corrections" => self.named_files.push((InputKind::Corrections, owned)),
+            "corrections" => named_files.push((InputKind::Corrections, owned)),
             "annul" => {
                 let place = text.split_once('=').and_then(|(area, place)| {
                     let area = Area::ALL.into_iter().find(|known| known.name() == area.trim())?;
@@ -167,16 +167,16 @@ impl Settings {
             }
             "annul-in" => decisions.annulled_in.push(value.non_empty()?),
             "votes-again" => decisions.votes_again = Some(value.parse_bool()?),
-            "repeat-voting" => self.named_files.push((InputKind::RepeatVoting, owned)),
+            "repeat-voting" => named_files.push((InputKind::RepeatVoting, owned)),
             "repeat-date" => decisions.repeat_date = Some(value.parse_day()?),
-            "commission" => self.named_files.push((InputKind::Commission, owned)),
+            "commission" => named_files.push((InputKind::Commission, owned)),
             "commission-name" => self.commission_name = Some(value.non_empty()?),
 
-            "part" => self.hierarchy.part = Some(Value { option, text: text.trim() }.non_empty()?),
-            "lower-commissions" => self.named_files.push((InputKind::LowerCommissions, owned)),
-            "lists" => self.named_files.push((InputKind::Lists, owned)),
-            "completes" => self.named_files.push((InputKind::Completed, owned)),
-            "by-election" => self.hierarchy.is_by_election = value.parse_bool()?,
+            "part" => hierarchy.part = Some(Value { option, text: text.trim() }.non_empty()?),
+            "lower-commissions" => named_files.push((InputKind::LowerCommissions, owned)),
+            "lists" => named_files.push((InputKind::Lists, owned)),
+            "completes" => named_files.push((InputKind::Completed, owned)),
+            "by-election" => hierarchy.is_by_election = value.parse_bool()?,
             "law" => self.edition = Some(find_edition(text)?),
             "quorum" if text.trim_start_matches(['>', '=', ' ', '0']).starts_with('.') && !text.ends_with('%') => {
                 return Err(msg!("invalid-quorum-option", share = text));
@@ -185,7 +185,7 @@ impl Settings {
             "expect" if text.contains('=') => {
                 self.controls.add_figures(text).ok_or_else(|| msg!("invalid-expect-option", text))?;
             }
-            "expect" => self.named_files.push((InputKind::Controls, value.non_empty()?)),
+            "expect" => named_files.push((InputKind::Controls, value.non_empty()?)),
             "provisional" => self.is_provisional = value.parse_bool()?,
             "merge-small" => self.merge_small = value.parse_bool()?,
             "no-merge-small" => self.no_merge_small = value.parse_bool()?,
@@ -198,11 +198,6 @@ impl Settings {
     /// Returns whether to merge small stations, or `None` if no option says so.
     pub(crate) fn merges_small(&self) -> Option<bool> {
         (self.merge_small || self.no_merge_small).then_some(self.merge_small)
-    }
-
-    /// Returns `true` if a kind or a rule is set.
-    pub(crate) fn has_kind_or_rule(&self) -> bool {
-        self.choices.kind != Kind::Custom || self.choices.rule.is_some()
     }
 
     /// Returns `true` if any option says how files are opened, or what their columns, rows or names mean.

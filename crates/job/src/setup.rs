@@ -117,8 +117,8 @@ impl ElectionSetup {
     }
 
     fn files_with(&self, manifest: &ElectionFormat) -> Vec<(String, String)> {
-        let tables = self.contests.iter().zip(self.contest_ids());
-        let mut files: Vec<_> = tables.map(|(contest, id)| (protocols_file(&id), contest.header())).collect();
+        let mut files: Vec<_> =
+            self.contests_with_ids().map(|(contest, id)| (protocols_file(&id), contest.header())).collect();
         let columns = 4 + usize::from(self.has_lists());
         let nation = Id::nation().to_string();
         let register = self
@@ -136,7 +136,6 @@ impl ElectionSetup {
 
     fn manifest(&self, signatories: &Signatories) -> ElectionFormat {
         let (id, part) = (format!("{} {}", self.title, self.date), &signatories.part);
-        let contests = || self.contests.iter().zip(self.contest_ids());
         ElectionFormat {
             revision: Some(unspanned(2)),
             part: (!part.is_empty()).then(|| unspanned(Name(Text::same(part)))),
@@ -146,8 +145,8 @@ impl ElectionSetup {
                 unreadable_cells: false,
             }),
             register: Some(self.register()),
-            contest: contests().map(|(contest, id)| unspanned(contest.format(id))).collect(),
-            source: self.contest_ids().into_iter().map(protocols_source).collect(),
+            contest: self.contests_with_ids().map(|(contest, id)| unspanned(contest.format(id))).collect(),
+            source: self.contests_with_ids().map(|(_, id)| protocols_source(id)).collect(),
             commission: self.commission_format(signatories).map(unspanned),
             ..ElectionFormat::new(id, self.date, Text::same(&self.title))
         }
@@ -155,7 +154,7 @@ impl ElectionSetup {
 
     fn register(&self) -> RegisterFormat {
         let column = |header: &str| unspanned(ColumnName::Header(header.to_owned()));
-        let columns = self.contests.iter().zip(self.contest_ids()).filter_map(|(contest, id)| {
+        let columns = self.contests_with_ids().filter_map(|(contest, id)| {
             let header_name = (!contest.constituencies().is_empty()).then_some("constituency");
             Some((unspanned(id), column(contest.list_seats().map(|_| LISTS_COLUMN).or(header_name)?)))
         });
@@ -184,15 +183,15 @@ impl ElectionSetup {
         self.contests.iter().any(|contest| contest.list_seats().is_some())
     }
 
-    /// Returns an ID for each contest: the name of its kind, with a number appended if the kind occurred before.
-    fn contest_ids(&self) -> Vec<String> {
-        let count_before =
-            |index: usize, kind| self.contests[..index].iter().filter(|other| other.kind == kind).count();
-        let name = |(index, contest): (usize, &NewContest)| match count_before(index, contest.kind) {
-            0 => contest.kind.name().to_owned(),
-            others => format!("{}-{}", contest.kind.name(), others + 1),
-        };
-        self.contests.iter().enumerate().map(name).collect()
+    /// Returns each contest with an ID: the name of its kind, with a number appended if the kind occurred before.
+    fn contests_with_ids(&self) -> impl Iterator<Item = (&NewContest, String)> {
+        self.contests.iter().enumerate().map(|(index, contest)| {
+            let name = contest.kind.name();
+            match self.contests[..=index].iter().filter(|other| other.kind == contest.kind).count() {
+                1 => (contest, name.to_owned()),
+                number => (contest, format!("{name}-{number}")),
+            }
+        })
     }
 
     /// Returns the index of the member with this name. The chairperson is never matched.
@@ -280,8 +279,8 @@ impl NewContest {
     /// order.
     fn header(&self) -> String {
         let mut known = BTreeSet::new();
-        let accounts: [&str; 6] = PROTOCOL_ACCOUNTS.map(Account::name);
-        let mut columns = [&["station"], accounts.as_slice()].concat();
+        let mut columns = vec!["station"];
+        columns.extend(PROTOCOL_ACCOUNTS.map(Account::name));
         columns.extend(self.options.iter().map(|option| option.name.as_str()).filter(|name| known.insert(*name)));
         to_csv(&columns, [[""; 0]; 0])
     }
@@ -297,7 +296,7 @@ impl Election {
         let (resolved, settings) = (self.resolve()?, &self.settings);
         let part = settings.hierarchy.part.clone().unwrap_or_default();
         let mut manifest = setup.manifest(&Signatories { part, ..Signatories::default() });
-        manifest.law = law_format(resolved.edition, settings.quorum);
+        manifest.law = law_format(settings.edition, settings.quorum);
         manifest.commission = resolved.commission()?.map(unspanned);
         for rule in manifest.contest.iter_mut().filter_map(|contest| contest.get_mut().rule.as_mut()) {
             *rule = unspanned(rule_format(&settings.choices));

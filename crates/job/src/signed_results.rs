@@ -7,11 +7,11 @@ use saylau_record::record::Record;
 use saylau_sources::input::InputPath;
 
 use crate::Files;
-use crate::paths::{is_election_folder, relative_name};
+use crate::paths::{about_path, is_election_folder, relative_name};
 
 /// Reads the record of the result in `folder`, after verifying the result.
 pub(crate) fn verified_record(folder: &InputPath) -> Result<Record, Message> {
-    let name = folder.display().to_string();
+    let name = folder.display();
     if !is_result(folder) {
         return Err(msg!("input-not-result", name));
     }
@@ -21,7 +21,7 @@ pub(crate) fn verified_record(folder: &InputPath) -> Result<Record, Message> {
     };
     let files: Files = expand(std::slice::from_ref(folder)).unwrap_or_default().into_iter().filter_map(read).collect();
     let record = reading::read(files.get("record.json").unwrap_or_default());
-    let record = record.map_err(|error| msg!("with-detail", text = name, detail = error.to_message()))?;
+    let record = record.map_err(|error| about_path(folder, &error.to_message()))?;
     if crate::verify(&files).is_ok_and(|verification| verification.passed()) {
         Ok(record)
     } else {

@@ -61,10 +61,10 @@ fn subfolders(folder: &Path) -> impl Iterator<Item = PathBuf> + use<> {
 fn load_results(mut folders: Vec<PathBuf>) -> Vec<FoundResult> {
     folders.sort();
     folders.dedup();
-    let load = |out: &Path| {
-        Some(FoundResult { record: record_at(out).ok()?, is_signed: out.join(signatures::FOLDER).is_dir() })
+    let load = |out: PathBuf| {
+        Some(FoundResult { record: record_at(&out).ok()?, is_signed: out.join(signatures::FOLDER).is_dir() })
     };
-    folders.iter().filter_map(|out| load(out)).collect()
+    folders.into_iter().filter_map(load).collect()
 }
 
 /// Returns how the result of `loaded` relates to earlier results from `folder`, or `None` if `election.toml` needs no
@@ -106,7 +106,7 @@ pub(crate) fn find_for_folder(
     if !is_new || (loaded.replaces.is_some() && loaded.replaces != last.replaces) {
         return Ok(None);
     }
-    let mut valid: Vec<&(ResultSummary, Option<&FoundResult>)> = results.iter().map(|(_, result)| result).collect();
+    let mut valid: Vec<_> = results.iter().map(|(_, result)| result).collect();
     // If the commission has no keys, any result may have been signed on paper.
     valid.retain(|(_, on_disk)| !has_keys || on_disk.is_none_or(|found_result| found_result.is_signed));
     let Some(summary) = last_signed(&valid) else { return Ok(None) };

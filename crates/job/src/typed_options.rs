@@ -3,7 +3,6 @@
 use saylau_ingest::import::invalid_value;
 use saylau_tally::{Base, Kind, Method, Rule, Threshold, ThresholdIn};
 
-use crate::decided::find_edition;
 use crate::{Election, Input};
 
 /// A total from the official results sheet (the *protocol*) that the count must match.
@@ -76,9 +75,8 @@ impl Election {
     }
 
     /// Applies this edition of the law, such as `1998`, instead of the one in force on the day of voting.
-    pub fn law(mut self, edition: &str) -> Self {
-        let named = find_edition(edition).map(|edition| self.settings.edition = Some(edition));
-        self.checked(named)
+    pub fn law(self, edition: &str) -> Self {
+        self.option("law", edition)
     }
 
     /// Sets the names on the ballot paper. Any other name in the files is an error. To include parties or

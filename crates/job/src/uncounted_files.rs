@@ -23,7 +23,7 @@ use crate::Error;
 use crate::contests::all_options;
 use crate::election_folder::TOML;
 use crate::history::{History, layouts};
-use crate::paths::io_error;
+use crate::paths::read_error;
 use crate::resolve::ResolvedElection;
 
 /// The extensions of files that are examined, in addition to those of the counted files.
@@ -76,7 +76,7 @@ impl ResolvedElection<'_> {
 /// Appends the visible files below `root/prefix` to `names`. A result is represented by its record.
 fn list_files(root: &InputPath, prefix: &str, names: &mut Vec<String>) -> Result<(), Error> {
     let folder = root.join(prefix);
-    for (name, entry) in folder.read_dir().map_err(|error| io_error(&msg!("verb-read"), &folder, &error))? {
+    for (name, entry) in folder.read_dir().map_err(read_error(&folder))? {
         let name = name.to_string_lossy();
         let (path, relative) = (folder.join(&*name), format!("{prefix}{name}"));
         match entry {

@@ -10,6 +10,7 @@ use saylau_tally::law::Edition;
 use saylau_tally::mapping::Meaning;
 use saylau_tally::{Kind, Rule};
 
+use crate::contests::all_papers;
 use crate::contradictions::contradiction;
 use crate::paths::is_election_folder;
 use crate::resolve::ResolvedElection;
@@ -212,10 +213,7 @@ pub fn check_duplicate_ballots(loaded: &Loaded) -> Result<(), Error> {
     let mut ballots = loaded.mappings.iter().filter_map(|mapping| mapping.columns.get(&Meaning::Ballot)?.first());
     let column = ballots.find_map(|column| column.header.clone().or_else(|| Some(column.position?.to_string())));
     match column {
-        Some(column)
-            if repeated > 1
-                && u64::try_from(repeated).unwrap_or(u64::MAX).saturating_mul(BALLOTS_PER_DUPLICATE) > rows =>
-        {
+        Some(column) if repeated > 1 && (repeated as u64).saturating_mul(BALLOTS_PER_DUPLICATE) > rows => {
             Err(msg!("duplicate-ballot-numbers", repeated, rows, column).into())
         }
         _ => Ok(()),
@@ -225,8 +223,7 @@ pub fn check_duplicate_ballots(loaded: &Loaded) -> Result<(), Error> {
 /// Returns an error if there is a quorum but the number of eligible voters is unknown. Ballots alone do not provide it.
 pub(crate) fn require_voters_for_quorum(resolved: &ResolvedElection, plan: &Plan) -> Result<(), Error> {
     let has_quorum = resolved.settings.quorum.is_some() || resolved.settings.choices.kind.has_quorum();
-    let mut constituencies =
-        plan.count.iter().flat_map(|loaded| &loaded.election.contests).flat_map(|contest| &contest.constituencies);
+    let mut constituencies = plan.count.iter().flat_map(|loaded| all_papers(&loaded.election.contests));
     let has_voters =
         resolved.details.voters.is_some() || constituencies.any(|constituency| constituency.entitled.is_some());
     if has_quorum

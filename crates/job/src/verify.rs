@@ -36,9 +36,7 @@ impl ChangedFiles {
             .take(MAX_NAMES)
             .map(|name| visible(name))
             .chain((self.0.len() > MAX_NAMES).then(|| "…".into()));
-        let names = names.collect::<Vec<_>>().join(", ");
-        let message = msg!("folder-changed-since", names);
-        format!("\n{}\n", message.get(language))
+        format!("\n{}\n", msg!("folder-changed-since", names = names.collect::<Vec<_>>().join(", ")).get(language))
     }
 }
 
@@ -77,11 +75,7 @@ impl Verification {
 /// Returns an error if the result was written by a newer version of Saylau. An invalid result is not an error; check
 /// [`Verification::passed`].
 pub fn verify(result: &Files) -> Result<Verification, Error> {
-    Ok(Verification {
-        checks: Unverified::of_files(&result.0)?.verify(None)?,
-        recount_error: None,
-        changed_files: ChangedFiles::default(),
-    })
+    verify_against(result, None)
 }
 
 /// Works like [`verify`](fn@verify), but also recomputes the result from the `election` folder.
@@ -95,8 +89,12 @@ pub fn verify(result: &Files) -> Result<Verification, Error> {
 /// recomputed documents cannot be generated. If the folder cannot be counted, verification fails instead.
 pub fn verify_with_inputs(result: &Files, election: &Input) -> Result<Verification, Error> {
     let folder = input::build_store([election].into_iter())?.at(&election.path);
+    verify_against(result, Some(&folder))
+}
+
+fn verify_against(result: &Files, inputs: Option<&InputPath>) -> Result<Verification, Error> {
     let (checks, recount_error, changed_files) =
-        recount(&Unverified::of_files(&result.0)?, Some(&folder), &crate::load_options())?;
+        recount(&Unverified::of_files(&result.0)?, inputs, &crate::load_options())?;
     Ok(Verification { checks, recount_error, changed_files })
 }
 

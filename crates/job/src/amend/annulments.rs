@@ -81,8 +81,7 @@ impl Editor<'_> {
         {
             return Ok(true);
         }
-        let reason = msg!("already-annulled", date = known.date);
-        Err(option_error(option, reason))
+        Err(option_error(option, msg!("already-annulled", date = known.date)))
     }
 
     fn annulment_table(&self, target: &Target, option: &str) -> Result<Table, ImportError> {
@@ -98,8 +97,7 @@ impl Editor<'_> {
                 Answer::new([Argument::new("votes-again", "yes")], msg!("choice-provisional-until-repeat")),
                 Answer::new([Argument::new("votes-again", "no")], otherwise),
             ];
-            let question = msg!("ask-votes-again");
-            return Err(ask(Check::Annulment, format!("`{option}`"), question, answers));
+            return Err(ask(Check::Annulment, format!("`{option}`"), msg!("ask-votes-again"), answers));
         };
         let mut table =
             Table::from_iter([("contest", target.contest.id.as_str()), (target.area.name(), target.place.as_str())]);

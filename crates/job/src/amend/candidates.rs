@@ -5,15 +5,16 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_i18n::message::msg;
 use saylau_ingest::checks::Check;
-use saylau_ingest::import::{Answer, ImportError, Question};
+use saylau_ingest::import::{Answer, ImportError};
 use saylau_sources::alike::fold;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role};
 use saylau_tally::rules::CustomRule;
 use saylau_tally::text::Id;
-use toml_edit::{Table, value};
+use toml_edit::{Item, Table, value};
 
 use super::Editor;
-use crate::contests::{is_second_round, option_name};
+use super::text::get_str;
+use crate::contests::{all_papers, is_second_round, option_name};
 use crate::names::{area_key, can_be_id, quoted_names};
 use crate::request::{ask, missing_date_error};
 use crate::side_tables::SideTable;
@@ -33,10 +34,11 @@ impl Editor<'_> {
             }
             candidate.facts.classify_withdrawal(self.loaded.election.date);
         }
-        self.check_listed_constituencies(&listed, &contests, path.display().to_string())?;
+        let file = path.display().to_string();
+        self.check_listed_constituencies(&listed, &contests, &file)?;
         let index = CandidateIndex::new(&listed);
         for before in &contests {
-            reject_individual_candidates(before, &listed, &path.display().to_string())?;
+            reject_individual_candidates(before, &listed, &file)?;
             let mut contest = before.clone();
             for paper in &mut contest.constituencies {
                 self.apply_facts(paper, &index)?;
@@ -56,14 +58,10 @@ impl Editor<'_> {
         &self,
         listed: &[Candidate],
         contests: &[Contest],
-        file: String,
+        file: &str,
     ) -> Result<(), ImportError> {
-        let counted: BTreeSet<String> = contests
-            .iter()
-            .flat_map(|contest| &contest.constituencies)
-            .map(|paper| area_key(paper.id.as_str()))
-            .collect();
-        let (found, missing): (BTreeSet<&str>, BTreeSet<&str>) = listed
+        let counted: BTreeSet<_> = all_papers(contests).map(|paper| area_key(paper.id.as_str())).collect();
+        let (found, missing): (BTreeSet<_>, BTreeSet<_>) = listed
             .iter()
             .filter_map(|candidate| candidate.constituency.as_deref())
             .partition(|name| counted.contains(&area_key(name)));
@@ -73,10 +71,12 @@ impl Editor<'_> {
             return Ok(());
         }
         let text = msg!("candidates-without-ballots", names = quoted_names(missing));
-        let advice = Answer::advice(msg!("hint-add-ballots"));
-        self.request.ask_unless_confirmed(
+        self.request.require_confirmation(
             Check::FigureMissing.code(),
-            Question::new(Check::FigureMissing, file, text, [advice]),
+            Check::FigureMissing,
+            file,
+            text,
+            msg!("hint-add-ballots"),
         )
     }
 
@@ -101,10 +101,9 @@ impl Editor<'_> {
     /// Returns the ID of the party called `name`, adding a `[[party]]` table if there is none.
     fn party_id(&mut self, name: &str) -> Result<Option<Id>, ImportError> {
         let parties = self.text_mut()?.tables("party");
-        let known = parties
-            .iter()
-            .find(|party| party.get("name").or(party.get("id")).and_then(|name_item| name_item.as_str()) == Some(name));
-        let known = known.and_then(|party| Some(party.get("id")?.as_str()?.to_owned()));
+        let known =
+            parties.iter().find(|party| party.get("name").or(party.get("id")).and_then(Item::as_str) == Some(name));
+        let known = known.and_then(|party| get_str(party, "id")).map(str::to_owned);
         let id = known.unwrap_or_else(|| {
             let id = if can_be_id(name) { name.to_owned() } else { format!("party-{}", parties.len() + 1) };
             parties.push(Table::from_iter([("id", value(&id)), ("name", value(name))]));

@@ -13,7 +13,7 @@ use toml_edit::{Array, Item, Table, value};
 
 use super::Editor;
 use super::text::number;
-use crate::contests::is_second_round;
+use crate::contests::{is_divided, is_second_round};
 use crate::names::{match_key, names_match, quoted_names};
 use crate::request::option_error;
 use crate::side_tables::SideTable;
@@ -93,12 +93,11 @@ impl Editor<'_> {
         };
         let mut selected: Vec<&Contest> = all.iter().filter(is_selected).collect();
         // The lists of a Majilis have no constituencies.
-        if row.places.contains_key("constituency") && selected.iter().any(|contest| contest.constituencies.len() > 1) {
-            selected.retain(|contest| contest.constituencies.len() > 1);
+        if row.places.contains_key("constituency") && selected.iter().copied().any(is_divided) {
+            selected.retain(|contest| is_divided(contest));
         }
         if selected.is_empty() {
-            let known =
-                quoted_names(all.iter().filter(|contest| !is_second_round(contest)).map(|contest| contest.id.as_str()));
+            let known = quoted_names(all.iter().filter(|contest| !is_second_round(contest)).map(|contest| &contest.id));
             return Err(option_error(
                 "--expect",
                 match row.contest.as_ref().filter(|name| !names_contest(name)) {

@@ -2,20 +2,21 @@
 
 use std::path::Path;
 
-use saylau_i18n::message::{Message, msg};
+use saylau_i18n::message::msg;
 use saylau_ingest::import::{ImportError, Role, words};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_tally::count::Account;
 use saylau_tally::election::{Contest, Election};
 use saylau_tally::finding::Code;
-use toml_edit::{Item, Table};
+use toml_edit::{Item, Table, value};
 
 use super::text::english_text;
 use super::{Editor, single};
 use crate::contests::{all_options, first_round_id, is_nationwide, is_second_round};
-use crate::error::bare_message;
+use crate::error::{bare_message, help_message};
 use crate::history::in_memory_file;
 use crate::names::{matches_name, names_match, quoted_names};
+use crate::plan::find_file;
 use crate::setup::to_csv;
 use crate::side_tables::SideTable;
 
@@ -39,6 +40,7 @@ const OLD: usize = 6;
 const CONSTITUENCY: usize = 8;
 
 /// One correction, with its cells in the order of [`HEADERS`].
+#[derive(Clone)]
 struct Row {
     cells: [String; 9],
     /// The index of the row in its table.
@@ -78,7 +80,7 @@ impl Editor<'_> {
             return Ok(());
         }
         check_contests(&table, &new, &self.loaded.election)?;
-        let has_wrong_total = self.has_wrong_total();
+        let has_wrong_total = self.has_finding(Code::TotalNotOfRows);
         let mut cells = self
             .loaded
             .findings
@@ -86,21 +88,22 @@ impl Editor<'_> {
             .filter(|finding| finding.lacks_figures())
             .filter_map(|finding| finding.text("cell"));
         let corrects_cell = cells.any(|cell| new.iter().any(|row| row.cells[OLD] == cell));
-        let section = self.write_corrections(&name, &stored.iter().chain(&new).collect::<Vec<_>>())?;
+        let first_new_line = stored.len() + 2;
+        let section = self.write_corrections(&name, &[stored, new.clone()].concat())?;
         if has_wrong_total {
-            section["settle_totals"] = toml_edit::value(true);
+            section["settle_totals"] = value(true);
         }
         if corrects_cell {
-            section["unreadable_cells"] = toml_edit::value(true);
+            section["unreadable_cells"] = value(true);
         }
         self.count_corrected().map_err(|error| {
-            let row = error.line().and_then(|line| new.get(line.checked_sub(stored.len() + 2)?));
+            let row = error.line().and_then(|line| new.get(line.checked_sub(first_new_line)?));
             match row.filter(|_| error.file() == name) {
                 Some(row) => map_to_user_row(&table, row, &error).into(),
                 None => ImportError::from(error),
             }
         })?;
-        if has_wrong_total && !self.has_wrong_total() {
+        if has_wrong_total && !self.has_finding(Code::TotalNotOfRows) {
             self.text_mut()?.tables("assumption").retain(|table| !is_wrong_total_assumption(table));
         }
         Ok(())
@@ -114,7 +117,7 @@ impl Editor<'_> {
         let name = self.corrections_name(Path::new("corrections.csv"))?;
         let mut all = self.corrections_in(&name)?;
         all.extend(rows.into_iter().map(|cells| Row { cells, index: 0 }));
-        self.write_corrections(&name, &all.iter().collect::<Vec<_>>()).map(drop)
+        self.write_corrections(&name, &all).map(drop)
     }
 
     /// Returns the file name of the election's corrections table, or an unused name based on `path` if there is no such
@@ -126,14 +129,10 @@ impl Editor<'_> {
     }
 
     /// Replaces the election's table of corrections, and returns the `[corrections]` that names it.
-    fn write_corrections(&mut self, name: &str, rows: &[&Row]) -> Result<&mut Item, ImportError> {
+    fn write_corrections(&mut self, name: &str, rows: &[Row]) -> Result<&mut Item, ImportError> {
         self.plan.files.retain(|(_, other)| other != name);
         self.plan.files.push(in_memory_file(name, format_table(rows)));
         Ok(self.text_mut()?.root().entry("corrections").or_insert(Item::Table(Table::from_iter([("file", name)]))))
-    }
-
-    fn has_wrong_total(&self) -> bool {
-        self.loaded.findings.iter().any(|finding| finding.code == Code::TotalNotOfRows)
     }
 
     /// Returns the corrections stored in the election's file called `name`.
@@ -141,8 +140,7 @@ impl Editor<'_> {
         let mut annulled = self.loaded.election.contests.iter().flat_map(Contest::annulled_stations);
         let has_any = self.loaded.corrections.as_ref().is_some_and(|stored| !stored.is_empty())
             || annulled.any(|station| !station.corrections.is_empty());
-        let file = self.plan.files.iter().find(|(_, other)| has_any && other == name);
-        let Some((path, _)) = file else { return Ok(Vec::new()) };
+        let Some(path) = find_file(&self.plan.files, name).filter(|_| has_any) else { return Ok(Vec::new()) };
         Ok(parse_rows(&SideTable::read_as(path, None)?, &self.loaded.election)?)
     }
 }
@@ -199,8 +197,7 @@ fn is_constituency(contest: &Contest, cell: &str) -> bool {
 
 /// Returns the index of the column for each entry of [`HEADERS`].
 fn find_columns(table: &SideTable) -> Result<[Option<usize>; 9], Error> {
-    let help = msg!("hint-correction-columns");
-    let header_error = |kind, reason| table.row_error(0, kind, reason).help(help.clone());
+    let header_error = |kind, reason| table.row_error(0, kind, reason).help(msg!("hint-correction-columns"));
     let is_one_of = |index: usize, names: &[&str]| names.iter().any(|name| names_match(name, table.header(index)));
     let columns = HEADERS.map(|names| table.columns().find(|index| is_one_of(*index, names)));
     let is_filled = |index: &usize| table.rows.iter().any(|row| !row[*index].is_empty());
@@ -248,7 +245,7 @@ fn check_contests(table: &SideTable, rows: &[Row], election: &Election) -> Resul
 }
 
 /// Formats `rows` as the stored corrections table.
-fn format_table(rows: &[&Row]) -> Vec<u8> {
+fn format_table(rows: &[Row]) -> Vec<u8> {
     let width = CONSTITUENCY + usize::from(rows.iter().any(|row| !row.cells[CONSTITUENCY].is_empty()));
     let header = HEADERS.map(|names| names[0]);
     to_csv(&header[..width], rows.iter().map(|row| &row.cells[..width])).into_bytes()
@@ -256,7 +253,9 @@ fn format_table(rows: &[&Row]) -> Vec<u8> {
 
 /// Maps an error in the stored table back to the row that the user wrote.
 fn map_to_user_row(table: &SideTable, row: &Row, error: &Error) -> Error {
-    let help = Message::in_each_language(|language| error.help_in(language).unwrap_or_default().to_owned());
     let mapped = table.row_error(row.index, error.kind(), bare_message(error));
-    if error.help_text().is_some() { mapped.help(help) } else { mapped }
+    match help_message(error) {
+        Some(help) => mapped.help(help),
+        None => mapped,
+    }
 }

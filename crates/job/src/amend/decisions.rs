@@ -6,12 +6,12 @@ use saylau_ingest::import::ImportError;
 use saylau_tally::election::Election;
 use saylau_tally::law::{self, ContestResult, open_questions};
 use saylau_tally::outcome::{DecisionKind, RecordedDecision};
-use saylau_tally::text::{Id, Language, Text};
+use saylau_tally::text::{Id, Text};
 use toml_edit::{Array, Item, Table, value};
 
 use super::Editor;
 use super::text::day;
-use crate::contests::is_second_round;
+use crate::contests::{all_papers, is_second_round, option_name};
 use crate::names::{names_match, quoted_names, visible};
 use crate::request::{Decisions, Purpose, option_error};
 
@@ -39,9 +39,8 @@ impl Answer<'_> {
 
 /// Returns the display name of a ballot option, or the ID itself for an interpretation of the law, which has no name.
 fn choice_name<'e>(id: &'e Id, election: &'e Election) -> &'e str {
-    let mut constituencies = election.contests.iter().flat_map(|contest| &contest.constituencies);
-    let option = constituencies.find_map(|constituency| constituency.option(id));
-    option.map_or(id.as_str(), |option| option.name.get(Language::English))
+    let option = all_papers(&election.contests).find_map(|paper| paper.option(id));
+    option.map_or(id.as_str(), option_name)
 }
 
 impl Editor<'_> {
@@ -49,12 +48,9 @@ impl Editor<'_> {
     /// the runoff's ballot paper too.
     pub(super) fn apply_decisions(&mut self) -> Result<(), ImportError> {
         let Decisions { lots, rulings, .. } = self.request.decisions;
-        let to_answer = |by| move |chosen| Answer { by, chosen: String::as_str(chosen) };
-        let mut answers: Vec<Answer> = lots
-            .iter()
-            .map(to_answer(DecisionKind::Lot))
-            .chain(rulings.iter().map(to_answer(DecisionKind::Ruling)))
-            .collect();
+        let lots = lots.iter().map(|chosen| Answer { by: DecisionKind::Lot, chosen });
+        let rulings = rulings.iter().map(|chosen| Answer { by: DecisionKind::Ruling, chosen });
+        let mut answers: Vec<_> = lots.chain(rulings).collect();
         let has_runoff = self.loaded()?.election.contests.iter().any(is_second_round);
         let mut stored = self.loaded.decisions.clone();
         while has_runoff || !answers.is_empty() {
@@ -76,8 +72,7 @@ impl Editor<'_> {
                 let is_chosen = |id: &Id| answer.find_in(std::slice::from_ref(id), election).is_some();
                 let chosen =
                     stored.iter_mut().map(|decision| &mut decision.chosen).find(|chosen| chosen.iter().any(is_chosen));
-                let Some(chosen) = chosen else { return Err(unmatched_answer_error(answer, &results, election)) };
-                chosen.retain(|id| !is_chosen(id));
+                chosen.ok_or_else(|| unmatched_answer_error(answer, &results, election))?.retain(|id| !is_chosen(id));
                 answers.remove(0);
                 continue;
             };
@@ -90,8 +85,7 @@ impl Editor<'_> {
             });
             if (chosen.len() as u64) < question.choose {
                 let tied = quoted_names(question.among.iter().map(|id| choice_name(id, election)));
-                let reason = msg!("lot-count-mismatch", count = question.choose, tied);
-                return Err(answer.error(reason));
+                return Err(answer.error(msg!("lot-count-mismatch", count = question.choose, tied)));
             }
             let (contest, constituency, among) = (contest.clone(), constituency.clone(), question.among.clone());
             let (author, date) = (self.request.decisions.author.as_deref().map(Text::same), self.request.decisions.day);
@@ -130,8 +124,7 @@ impl Editor<'_> {
                 continue;
             }
             if loaded.findings.iter().all(|finding| finding.code != *code) {
-                let message = msg!("accept-matches-nothing");
-                return Err(option_error(&format!("--accept {}", shell_word(code)), message));
+                return Err(option_error(&format!("--accept {}", shell_word(code)), msg!("accept-matches-nothing")));
             }
             let mut table = Table::from_iter([("code", value(code))]);
             table.extend(author_and_date(self.request.decisions));

@@ -31,16 +31,10 @@ pub fn lapse_warning(decision: &RecordedDecision, election: &Election) -> String
     };
     let (among, chosen) = (names(&decision.among), names(&decision.chosen));
     let ended = match (decision.by, decision.date) {
-        (DecisionKind::Lot, None) => {
-            msg!("lot-obsolete", among, chosen)
-        }
-        (DecisionKind::Ruling, None) => {
-            msg!("ruling-obsolete", chosen)
-        }
+        (DecisionKind::Lot, None) => msg!("lot-obsolete", among, chosen),
+        (DecisionKind::Ruling, None) => msg!("ruling-obsolete", chosen),
         (DecisionKind::Lot, Some(day)) => msg!("dated-lot-obsolete", day, among, chosen),
-        (DecisionKind::Ruling, Some(day)) => {
-            msg!("dated-ruling-obsolete", day, chosen)
-        }
+        (DecisionKind::Ruling, Some(day)) => msg!("dated-ruling-obsolete", day, chosen),
     };
     let text = match paper.filter(|paper| paper.id != Id::nation()) {
         Some(paper) => msg!("constituency-prefix", constituency = paper.id, ended),
@@ -108,9 +102,7 @@ impl Plan {
                 text.tables("acceptance").push(acceptance);
             } else {
                 let about = ["code", "station"].into_iter().filter_map(|key| get_str(&acceptance, key));
-                let about = about.collect::<Vec<_>>().join(", ");
-                let warning = msg!("acceptance-obsolete", about);
-                notices += &notice(&warning);
+                notices += &notice(&msg!("acceptance-obsolete", about = about.collect::<Vec<_>>().join(", ")));
             }
         }
         text.append(&notices).ok().map(|()| text.to_string())

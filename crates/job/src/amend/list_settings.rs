@@ -1,6 +1,6 @@
 //! Applies `--others`, `--threshold-in` and `--list-threshold`.
 
-use saylau_i18n::message::{Message, msg};
+use saylau_i18n::message::msg;
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{Argument, ImportError, words};
 use saylau_manifest::manifest::ThresholdFormat;
@@ -52,15 +52,15 @@ impl Editor<'_> {
             let option = if details.threshold_in.is_some() { "--threshold-in" } else { "--list-threshold" };
             return Err(option_error(option, msg!("requires-party-list-rule")));
         }
-        for (contest, threshold_in) in contests.iter().filter_map(|contest| Some(contest).zip(details.threshold_in)) {
-            set_threshold_in(self.text_mut()?.contest(&contest.id), threshold_in);
+        if let Some(threshold_in) = details.threshold_in {
+            for contest in &contests {
+                set_threshold_in(self.text_mut()?.contest(&contest.id), threshold_in);
+            }
         }
         for (given, share) in &details.list_thresholds {
-            let list = |contest: &Contest| {
-                let list = find_option(contest, given).filter(|list| list.role == Role::Contender)?;
-                Some((contest.id.clone(), option_name(list).to_owned()))
-            };
-            let found: Vec<_> = contests.iter().filter_map(list).collect();
+            let with_list =
+                |contest| Some(contest).zip(find_option(contest, given).filter(|list| list.role == Role::Contender));
+            let found: Vec<_> = contests.iter().filter_map(with_list).collect();
             if found.is_empty() {
                 return Err(unknown_name_error(
                     &Argument::new("list-threshold", format!("{given}={}", threshold::format(*share))),
@@ -69,7 +69,7 @@ impl Editor<'_> {
                 ));
             }
             for (contest, list) in found {
-                set_threshold(self.text_mut()?.contest(&contest), &list, *share);
+                set_threshold(self.text_mut()?.contest(&contest.id), option_name(list), *share);
             }
         }
         Ok(())
@@ -93,7 +93,7 @@ fn write_in_option<'c>(contest: &'c Contest, given: &str) -> Option<&'c BallotOp
 
 fn unknown_name_error(argument: &Argument, given: &str, contests: &[Contest]) -> ImportError {
     let options = contests.iter().flat_map(all_options);
-    let meant: Message = did_you_mean(given, options.filter(|option| option.role == Role::Contender).map(option_name));
+    let meant = did_you_mean(given, options.filter(|option| option.role == Role::Contender).map(option_name));
     option_error(&argument.to_string(), msg!("name-matches-no-option", meant))
 }
 

@@ -148,9 +148,7 @@ impl ListsTable {
         let mut chosen = Array::new();
         for (row, position) in rows.iter().zip(1_i64..) {
             match self.chosen.map_or(Some(false), |index| is_marked(&self.source.rows[*row][index])) {
-                None => {
-                    return Err(self.row_error(*row, msg!("hint-mark-chosen")));
-                }
+                None => return Err(self.row_error(*row, msg!("hint-mark-chosen"))),
                 Some(true) if seating == Seating::ListOrder => {
                     return Err(self.row_error(*row, msg!("list-order-decides")));
                 }

@@ -2,15 +2,17 @@
 
 use saylau_ingest::import::ImportError;
 use saylau_tally::text::Id;
-use toml_edit::{InlineTable, Table, Value, value};
+use toml_edit::{InlineTable, Table, value};
 
-use super::text::{ElectionText, column_key, get_table_mut, is_totals_source};
+use super::text::{ElectionText, column_key, get_table_mut, is_totals_source, items};
 use super::{Editor, is_same_file};
 use crate::plan::Plan;
 
 impl Editor<'_> {
-    /// Merges the plan `other`, with its edited `text`, into this election. New files go into the subfolder `folder`.
+    /// Merges the plan `other`, with its edited `text`, into this election. New files go into a subfolder named after
+    /// `folder`.
     pub(super) fn merge_plan(&mut self, other: Plan, mut text: ElectionText, folder: &str) -> Result<(), ImportError> {
+        let folder = self.choose_subfolder(&other, folder);
         // The whole election has a single register of stations.
         let register =
             text.root().get("register").and_then(|register| register.get("file")?.as_str()).map(str::to_owned);
@@ -61,10 +63,7 @@ impl ElectionText {
 /// Copies a source whose columns name the contest, restricting it to the rows of `old` and assigning them to `new`.
 fn restrict_to_contest(source: &Table, old: &Id, new: &str) -> Option<Table> {
     let mut copy = source.clone().into_inline_table().into_table();
-    let columns = match get_table_mut(&mut copy, "columns")?.remove("contest")?.into_value().ok()? {
-        Value::Array(columns) => columns.into_iter().collect(),
-        column => vec![column],
-    };
+    let columns = items(Some(&get_table_mut(&mut copy, "columns")?.remove("contest")?.into_value().ok()?));
 
     let cells = columns.iter().zip(old.as_str().splitn(columns.len(), '/'));
     let kept: InlineTable = cells.map(|(column, cell)| Some((column_key(column)?, cell))).collect::<Option<_>>()?;

@@ -25,7 +25,7 @@ mod withdrawals;
 
 use std::path::Path;
 
-use saylau_i18n::message::{Message, msg};
+use saylau_i18n::message::msg;
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{ImportError, Open, files};
 use saylau_manifest::manifest::unspanned;
@@ -102,11 +102,6 @@ impl<'r> Editor<'r> {
         Ok(plan)
     }
 
-    /// Records an assumption in `election.toml`, so that the result states it.
-    fn assume(&mut self, reason: &Message) -> Result<(), ImportError> {
-        self.text_mut()?.add_assumption(reason)
-    }
-
     /// Returns `election.toml` for editing, and marks the count as stale.
     fn text_mut(&mut self) -> Result<&mut ElectionText, ImportError> {
         self.is_stale = true;
@@ -140,6 +135,10 @@ impl<'r> Editor<'r> {
         Ok(self.loaded()?.election.contests.iter().filter(|contest| predicate(contest)).cloned().collect())
     }
 
+    fn has_finding(&self, code: Code) -> bool {
+        self.loaded.findings.iter().any(|finding| finding.code == code)
+    }
+
     /// Returns the applicable edition of the law, or the earliest one if the election predates them all.
     fn edition(&self) -> &'static Edition {
         let election = &self.loaded.election;
@@ -161,11 +160,7 @@ impl<'r> Editor<'r> {
     /// Writes the ballot options of each constituency of `contest` explicitly into the text.
     fn write_options(&mut self, contest: &Contest) -> Result<(), ImportError> {
         let has_gaps = has_gaps(&self.loaded);
-        let text = self.text_mut()?;
-        text.write_options(contest);
-        if !has_gaps {
-            text.count_missing_as_zero(&contest.id);
-        }
+        self.text_mut()?.replace_options(contest, has_gaps);
         Ok(())
     }
 
@@ -213,7 +208,7 @@ impl<'r> Editor<'r> {
     /// Applies `--amends-constitution` to the referendum questions.
     fn apply_amends_constitution(&mut self) -> Result<(), ImportError> {
         let Some(amends) = self.request.details.amends_constitution else {
-            if self.loaded.findings.iter().any(|finding| finding.code == Code::RegionsNotListed) {
+            if self.has_finding(Code::RegionsNotListed) {
                 self.plan.note(msg!("hint-not-amending"));
             }
             return Ok(());

@@ -5,16 +5,17 @@ use std::path::Path;
 use jiff::ToSpan;
 use saylau_i18n::message::msg;
 use saylau_ingest::checks::Check;
-use saylau_ingest::import::{Answer, Argument, ImportError, Question};
+use saylau_ingest::import::{Answer, Argument, ImportError};
 use saylau_record::completion::Completed;
 use saylau_record::record::Record;
 use saylau_sources::folder::cannot_read;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::mapping::Meaning;
-use toml_edit::{Item, Table, value};
+use toml_edit::{Item, Table};
 
 use super::Editor;
 use super::text::{clear_assumed_constituencies, tables};
+use crate::contests::is_divided;
 use crate::request::{ask, missing_date_error, option_error};
 use crate::signed_results::verified_record;
 
@@ -44,8 +45,8 @@ impl Editor<'_> {
             self.plan.files.push((path, name.clone()));
             name
         };
-        let mut table = Table::from_iter([("record", value(name))]);
-        table.extend(hierarchy.is_by_election.then(|| ("by_election", value(true))));
+        let mut table = Table::from_iter([("record", name)]);
+        table.extend(hierarchy.is_by_election.then_some(("by_election", true)));
         let root = self.text_mut()?.root();
         root.insert("completes", Item::Table(table));
         // The other constituencies do not vote, so they must not be reported as missing.
@@ -58,7 +59,6 @@ impl Editor<'_> {
     fn check_constituency_is_named(&self, earlier: &Record) -> Result<(), ImportError> {
         let has_column =
             self.loaded.mappings.iter().any(|mapping| mapping.columns.contains_key(&Meaning::Constituency));
-        let is_divided = |contest: &Contest| contest.constituencies.len() > 1;
         let is_first = |contest: &Contest| contest.constituencies.iter().all(|paper| paper.id.as_str() == "1");
         let is_listed = self.request.paper()?.iter().any(|candidate| candidate.constituency.is_some());
         if has_column
@@ -69,9 +69,8 @@ impl Editor<'_> {
         {
             return Ok(());
         }
-        let file = self.plan.first_file();
         let answer = Answer::new([Argument::placeholder("column", "constituency=N")], msg!("choice-named-in-column"));
-        Err(ask(Check::Reading, file, msg!("ask-which-constituency"), [answer]))
+        Err(ask(Check::Reading, self.plan.first_file(), msg!("ask-which-constituency"), [answer]))
     }
 
     /// Asks about a repeat election held after the statutory deadline, which requires a decision of the commission.
@@ -84,11 +83,13 @@ impl Editor<'_> {
         };
         let Some(last) = first.checked_add(months.months()).ok().filter(|last| day > *last) else { return Ok(()) };
         let text = msg!("ask-late-repeat-election", last, day);
-        let advice = Answer::advice(msg!("hint-correct-date-option"));
-        self.request.ask_unless_confirmed(
+        self.request.require_confirmation(
             "other-day=repeat-election",
-            Question::new(Check::OtherDay, format!("`{option}`"), text, [advice]),
+            Check::OtherDay,
+            &format!("`{option}`"),
+            text,
+            msg!("hint-correct-date-option"),
         )?;
-        self.assume(&msg!("repeat-election-postponed", last))
+        self.text_mut()?.add_assumption(&msg!("repeat-election-postponed", last))
     }
 }

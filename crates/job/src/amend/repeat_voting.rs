@@ -15,7 +15,7 @@ use super::Editor;
 use super::text::{day, get_str};
 use crate::contests::counted_stations;
 use crate::names::quoted_names;
-use crate::pipes::buffer_if_pipe;
+use crate::pipes::buffer_pipes;
 use crate::request::option_error;
 
 const OPTION: &str = "--repeat-voting";
@@ -28,8 +28,7 @@ impl Editor<'_> {
         let decisions = self.request.decisions;
         let Some(date) = decisions.repeat_date else { return Ok(()) };
         let mut contests = self.contests()?;
-        let paths = decisions.repeat_voting.iter().map(|path| buffer_if_pipe(path, &mut self.plan.piped));
-        let mut paths = files::expand(&paths.collect::<Result<Vec<_>, _>>()?)?;
+        let mut paths = files::expand(&buffer_pipes(&decisions.repeat_voting, &mut self.plan.piped)?)?;
         // If the command is repeated, the election already has these files.
         if contests.iter().flat_map(|contest| &contest.annulments).any(|entry| entry.repeat_date == Some(date)) {
             paths.retain(|path| !self.counts_file(path));
@@ -71,10 +70,8 @@ impl Editor<'_> {
         let received: BTreeSet<&Id> = stations.iter().map(|entry| &entry.station).collect();
         let awaited: BTreeSet<&Id> = contest.awaited_stations().map(|entry| &entry.station).collect();
         if !received.is_subset(&awaited) {
-            let others = quoted_names(received.difference(&awaited).map(|id| id.as_str()));
-            let awaited = quoted_names(awaited.iter().map(|id| id.as_str()));
-            let reason = msg!("repeat-extra-stations", others, awaited);
-            return Err(option_error(OPTION, reason));
+            let others = quoted_names(received.difference(&awaited));
+            return Err(option_error(OPTION, msg!("repeat-extra-stations", others, awaited = quoted_names(awaited))));
         }
         let is_received =
             |annulment: &Annulment| annulment.awaited_stations().any(|entry| received.contains(&entry.station));

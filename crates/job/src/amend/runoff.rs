@@ -19,13 +19,13 @@ use toml_edit::{Array, Item, Table, value};
 use super::late::Addition;
 use super::text::{
     ElectionText, clear_assumed_constituencies, day, get_table_mut, has_values, is_totals_source, name, number,
-    strings, tables, translated,
+    strings, tables, translated, with_id,
 };
 use super::withdrawals::withdrawn_option;
 use super::{Editor, has_gaps, single};
 use crate::contests::{
-    all_options, contests_share_candidates, counted_stations, has_all_candidates, is_nationwide, is_second_round,
-    option_name, runoffs_of, shares_candidates, unused_contest_id,
+    all_options, constituency_names, contests_share_candidates, counted_stations, has_all_candidates, is_divided,
+    is_nationwide, is_second_round, option_name, runoffs_of, shares_candidates, unused_contest_id,
 };
 use crate::names::{area_key, names_match, quoted_names, unused_name};
 use crate::plan::Plan;
@@ -63,19 +63,21 @@ fn first_round_paper(contests: &[Contest]) -> Vec<Candidate> {
 
 /// Returns the position of the runoff's column of constituencies, if the first round has a contest for each of them.
 fn constituencies_as_contests(first_rounds: &[Contest], runoff: &Imported) -> Option<usize> {
-    let is_divided =
-        runoff.count.as_ref().ok()?.election.contests.iter().any(|contest| contest.constituencies.len() > 1);
+    let has_places = runoff.count.as_ref().ok()?.election.contests.iter().any(is_divided);
     let mut columns = runoff.reading.tables.iter().flat_map(|table| &table.columns);
     let column = columns.find(|column| column.role == Some(import::Role::Constituency))?;
-    (is_divided && first_rounds.len() > 1 && first_rounds.iter().all(is_nationwide)).then_some(column.position)
+    (has_places && first_rounds.len() > 1 && first_rounds.iter().all(is_nationwide)).then_some(column.position)
 }
 
 impl Editor<'_> {
     /// Applies `--round 2`: marks every contest as a second round whose first round is not available.
     pub(super) fn apply_standalone_runoff(&mut self) -> Result<(), ImportError> {
-        for contest in if self.request.details.is_runoff { self.contests()? } else { Vec::new() } {
+        if !self.request.details.is_runoff {
+            return Ok(());
+        }
+        for contest in self.contests()? {
             if kind_of_runoff(&contest).is_none() {
-                return Err(option_error("--round 2", no_runoff_message()));
+                return Err(option_error("--round 2", msg!("second-round-needs-majority")));
             }
             let table = self.text_mut()?.contest(&contest.id);
             table.insert("round", number(2));
@@ -104,7 +106,7 @@ impl Editor<'_> {
         let (kind, rule) = contests
             .iter()
             .find_map(kind_of_runoff)
-            .ok_or_else(|| option_error("--second-round", no_runoff_message()))?;
+            .ok_or_else(|| option_error("--second-round", msg!("second-round-needs-majority")))?;
         let existing = contests.iter().rfind(|contest| is_second_round(contest));
         let date = request.details.second_date.or(existing.and_then(|existing| self.day_of(&existing.id)));
         let date = date.or(Some(self.loaded.election.date));
@@ -141,10 +143,8 @@ impl Editor<'_> {
         }
         let mut existing = Vec::new();
         for contest in &loaded.election.contests {
-            let first = first_round_of(contest, &first_rounds, loaded.election.contests.len()).ok_or_else(|| {
-                let reason = msg!("runoff-contest-unmatched");
-                ask(Check::Rounds, &file, reason, [])
-            })?;
+            let first = first_round_of(contest, &first_rounds, loaded.election.contests.len())
+                .ok_or_else(|| ask(Check::Rounds, &file, msg!("runoff-contest-unmatched"), []))?;
             let id = unused_contest_id(&format!("{}-2", first.id), &contests);
             let places = text.use_first_round_ids(contest, first, &file, has_gaps(&loaded))?;
             let runoffs = runoffs_of(&contests, &first.id);
@@ -185,8 +185,7 @@ impl Editor<'_> {
         }
         self.plan.lacks_second_date = self.request.details.second_date.is_none();
         self.plan.adds_votes = true;
-        let folder = self.choose_subfolder(&second, FOLDER);
-        self.merge_plan(second, text, &folder)
+        self.merge_plan(second, text, FOLDER)
     }
 
     /// Adds late files to existing runoffs. `pairs` maps each contest of the files to its runoff.
@@ -247,8 +246,7 @@ impl Editor<'_> {
         table.extend(["kind", "level"].into_iter().filter_map(|key| Some((key, first_table.get(key)?.clone()))));
         table.extend([("round", number(2)), ("follows", value(first.id.as_str())), ("title", title)]);
         if paper.id != Id::nation() {
-            let name = translated(&paper.name);
-            tables(table, "constituency").push(Table::from_iter([("id", value(paper.id.as_str())), ("name", name)]));
+            with_id(tables(table, "constituency"), &paper.id).insert("name", translated(&paper.name));
         }
         text.write_options(&Contest { id, constituencies: vec![paper].into(), ..first.clone() });
         Ok(())
@@ -310,21 +308,19 @@ impl Editor<'_> {
         };
         let (missing, unexpected) = (only_in(expected, found), only_in(found, expected));
         let names = |options: &[&BallotOption]| quoted_names(options.iter().map(|option| option_name(option)));
-        let first =
-            contests.iter().find(|second| second.id == *contest).and_then(Contest::first_round).unwrap_or(contest);
+        let second = contests.iter().find(|second| second.id == *contest);
+        let first = second.and_then(Contest::first_round).unwrap_or(contest);
         if let Some(dropped) = unexpected.iter().find(|option| {
-            has_dropped_out(&contests, (first, place), &option.id) && self.has_votes(contest, place, &option.id)
+            has_dropped_out(&contests, first, place, &option.id) && self.has_votes(contest, place, &option.id)
         }) {
-            let reason = msg!("withdrawn-has-runoff-votes", name = names(&[dropped]));
-            return Err(option_error("--second-round", reason));
+            return Err(option_error("--second-round", msg!("withdrawn-has-runoff-votes", name = names(&[dropped]))));
         }
         let withdrawn: Vec<Argument> =
-            missing.iter().map(|option| withdrawn_option(&contests, (first, place), option_name(option))).collect();
+            missing.iter().map(|option| withdrawn_option(&contests, first, place, option_name(option))).collect();
         // A table may keep a column of zeros for candidates who did not reach the runoff.
         let fits = unexpected.iter().all(|option| !self.has_votes(contest, place, &option.id))
             && missing.is_empty() != unexpected.is_empty();
-        let second = contests.iter().find(|second| second.id == *contest).filter(|_| fits);
-        let Some(mut second) = second.cloned() else {
+        let Some(mut second) = second.filter(|_| fits).cloned() else {
             let question = msg!(
                 "ask-who-withdrew",
                 expected = names(&only_in(expected, &[])),
@@ -342,8 +338,11 @@ impl Editor<'_> {
         if missing.is_empty() {
             return Ok(());
         }
-        self.assume(&msg!("assumed-no-runoff-votes", names = names(&missing), options = Argument::typed(&withdrawn)))?;
-        Ok(())
+        self.text_mut()?.add_assumption(&msg!(
+            "assumed-no-runoff-votes",
+            names = names(&missing),
+            options = Argument::typed(&withdrawn)
+        ))
     }
 }
 
@@ -352,7 +351,7 @@ pub(super) fn runoff_in<'c>(contests: &'c [Contest], first: &Id, place: &Id) -> 
     runoffs_of(contests, first).find_map(|second| second.constituency(place))
 }
 
-pub(super) fn has_dropped_out(contests: &[Contest], (first, place): (&Id, &Id), option: &Id) -> bool {
+pub(super) fn has_dropped_out(contests: &[Contest], first: &Id, place: &Id, option: &Id) -> bool {
     runoffs_of(contests, first).any(|contest| match &contest.round {
         Round::Second { dropped_out, .. } => {
             dropped_out.iter().any(|out| (&out.constituency, &out.option) == (place, option))
@@ -363,10 +362,6 @@ pub(super) fn has_dropped_out(contests: &[Contest], (first, place): (&Id, &Id), 
 
 fn mixed_runoffs_error() -> ImportError {
     option_error("--second-round", msg!("runoffs-added-separately"))
-}
-
-fn no_runoff_message() -> Message {
-    msg!("second-round-needs-majority")
 }
 
 /// Returns the title of a round: the name of the `round`, prefixed by the contest's title if there are several
@@ -387,19 +382,15 @@ fn assumed_of_runoff(contest: &Table) -> Array {
 /// Finds the first-round contest that `second` follows: the only one, the one with its candidates, or the one with its
 /// ID. `runoff_count` is the number of second-round contests.
 fn first_round_of<'f>(second: &Contest, first_rounds: &[&'f Contest], runoff_count: usize) -> Option<&'f Contest> {
-    let has_names = |first: &&&Contest| contests_share_candidates(first, second);
+    if let [only] = first_rounds {
+        return (runoff_count == 1).then_some(only);
+    }
+    let first_rounds = || first_rounds.iter().copied();
     // A finalist may have a namesake in another contest.
     let has_all = |paper| has_all_candidates(paper, all_options(second));
-    let with_all = single(first_rounds.iter().filter(|first| first.constituencies.iter().any(has_all)));
-    match (first_rounds, &first_rounds.iter().filter(has_names).collect::<Vec<_>>()[..]) {
-        ([only], _) => (runoff_count == 1).then_some(*only),
-        (_, [only]) => Some(**only),
-        _ => first_rounds
-            .iter()
-            .find(|first| area_key(first.id.as_str()) == area_key(second.id.as_str()))
-            .or(with_all)
-            .copied(),
-    }
+    single(first_rounds().filter(|first| contests_share_candidates(first, second)))
+        .or_else(|| first_rounds().find(|first| area_key(first.id.as_str()) == area_key(second.id.as_str())))
+        .or_else(|| single(first_rounds().filter(|first| first.constituencies.iter().any(has_all))))
 }
 
 impl ElectionText {
@@ -416,8 +407,8 @@ impl ElectionText {
         for paper in &mut renamed.constituencies {
             let earlier =
                 first_round_constituency(paper, first, second.constituencies.len() == 1).ok_or_else(|| {
-                    let known = quoted_names(first.constituencies.iter().map(|known| known.id.as_str()));
-                    let reason = msg!("runoff-constituency-unknown", constituency = paper.id.as_str(), known);
+                    let reason =
+                        msg!("runoff-constituency-unknown", constituency = paper.id, known = constituency_names(first));
                     ask(Check::Rounds, file, reason, [])
                 })?;
             for option in &mut paper.options {
@@ -439,10 +430,7 @@ impl ElectionText {
             }
             places.push((paper.id.clone(), earlier));
         }
-        self.write_options(&renamed);
-        if !has_gaps {
-            self.count_missing_as_zero(&second.id);
-        }
+        self.replace_options(&renamed, has_gaps);
         ids.retain(|old, new| old != new);
         self.sources(&second.id).for_each(|source| rename_options(source, &ids));
         let constituencies = places.iter().map(|(_, earlier)| earlier.id.clone()).collect();
@@ -476,8 +464,7 @@ impl ElectionText {
 
     /// Makes the register assign stations to constituencies in the contest `second` as it does in `first`.
     fn extend_register(&mut self, first: &Id, second: &str) {
-        let columns =
-            self.root().get_mut("register").and_then(|register| register.as_table_like_mut()?.get_mut("columns"));
+        let columns = get_table_mut(self.root(), "register").and_then(|register| register.get_mut("columns"));
         if let Some(each) =
             columns.and_then(|columns| columns.as_table_like_mut()?.get_mut("constituency")?.as_table_like_mut())
             && let Some(column) = each.get(first.as_str()).cloned()
@@ -518,8 +505,7 @@ pub(super) fn name_answers(written: &str, paper: &Constituency) -> [Answer; 2] {
 /// Returns the question about a name in the runoff that did not stand in the first round.
 fn unknown_candidate_error(written: &str, earlier: &Constituency, file: &str) -> ImportError {
     let names = quoted_names(earlier.options.iter().map(option_name));
-    let question = msg!("ask-unknown-runoff-name", written, names);
-    ask(Check::ChoiceUnknown, file, question, name_answers(written, earlier))
+    ask(Check::ChoiceUnknown, file, msg!("ask-unknown-runoff-name", written, names), name_answers(written, earlier))
 }
 
 /// Rewrites the option IDs in a `[[source]]` table. `ids` maps old IDs to new ones.

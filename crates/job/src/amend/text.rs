@@ -125,7 +125,7 @@ impl ElectionText {
         if table.remove("constituencies").is_some() {
             for constituency in &contest.constituencies {
                 let mut listed = Table::from_iter([("id", constituency.id.as_str())]);
-                listed.extend(constituency.region.iter().map(|region| ("region", value(region.as_str()))));
+                listed.extend(constituency.region.iter().map(|region| ("region", region.as_str())));
                 tables(table, "constituency").push(listed);
             }
         }
@@ -143,6 +143,15 @@ impl ElectionText {
         for constituency in &contest.constituencies {
             let options = constituency.options.iter().map(option_table).collect();
             self.constituency(contest, &constituency.id).insert("option", Item::ArrayOfTables(options));
+        }
+    }
+
+    /// Works like [`write_options`](Self::write_options), and counts a missing figure as no votes unless the protocols
+    /// already have gaps that block certification.
+    pub(crate) fn replace_options(&mut self, contest: &Contest, has_gaps: bool) {
+        self.write_options(contest);
+        if !has_gaps {
+            self.count_missing_as_zero(&contest.id);
         }
     }
 
@@ -251,15 +260,14 @@ pub(crate) fn name(in_language: impl Fn(Language) -> String) -> Item {
 
 fn option_table(BallotOption { id, name, role, registered, candidates, party }: &BallotOption) -> Table {
     let role = toml::Value::try_from(role).ok().filter(|_| *role != Role::Contender);
-    let keys = [
+    sparse_table([
         ("id", Some(value(id.as_str()))),
         ("name", own_name(name, id)),
         ("role", role.as_ref().and_then(toml::Value::as_str).map(value)),
         ("registered", registered.map(number)),
         ("candidates", candidates.map(number)),
         ("party", party.as_ref().filter(|party| *party != id).map(|party| value(party.as_str()))),
-    ];
-    sparse_table(keys)
+    ])
 }
 
 /// Returns a translated name as TOML.
@@ -312,4 +320,12 @@ pub(super) fn column_key(column: &Value) -> Option<String> {
 /// Converts a column's index to its position, which starts at 1.
 pub(super) fn column_position(index: usize) -> i64 {
     i64::try_from(index + 1).unwrap_or(i64::MAX)
+}
+
+/// Returns the items of a value that may be one item or an array.
+pub(super) fn items(value: Option<&Value>) -> Vec<Value> {
+    match value {
+        Some(Value::Array(array)) => array.iter().cloned().collect(),
+        value => value.into_iter().cloned().collect(),
+    }
 }

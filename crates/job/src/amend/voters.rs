@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_i18n::message::{Message, msg};
 use saylau_ingest::ballots_cast;
 use saylau_ingest::checks::Check;
-use saylau_ingest::import::{Answer, ImportError, Question, Role, joined};
+use saylau_ingest::import::{ImportError, Question, Role, joined};
 use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::text::Id;
@@ -16,8 +16,8 @@ use toml_edit::{Array, InlineTable, Item, Table, value};
 
 use self::table::{VoterCounts, VoterTable};
 use super::Editor;
-use super::text::{ElectionText, column_position, number_entries};
-use crate::contests::{is_nationwide, is_second_round};
+use super::text::{column_position, number_entries};
+use crate::contests::{is_divided, is_nationwide, is_second_round};
 use crate::names::{area_key, quoted_names, visible};
 use crate::request::{Voters, option_error};
 use crate::side_tables::SideTable;
@@ -63,7 +63,7 @@ impl Editor<'_> {
             [only] => Ok(BTreeMap::from([(only.id.clone(), row)])),
             _ => Err(option_error(option, msg!("voters-need-table"))),
         };
-        self.contests()?.iter().map(for_contest).collect::<Result<_, _>>()
+        self.contests()?.iter().map(for_contest).collect()
     }
 
     /// Computes the voters of each constituency from a table. A table of stations that spells them as the count does
@@ -81,22 +81,18 @@ impl Editor<'_> {
             contests.iter().filter(|contest| contest.constituencies.iter().any(|paper| paper.id != Id::nation()));
         let areas = in_constituencies.flat_map(|contest| &contest.constituencies).map(|paper| paper.id.as_str());
         let area = table.column_of(&areas.collect(), Role::Constituency);
-        let region = table.column_of(
-            &stations().filter_map(|station| Some(station.region.as_ref()?.as_str())).collect(),
-            Role::Region,
-        );
+        let regions: BTreeSet<_> = stations().filter_map(|station| station.region.as_ref()).map(Id::as_str).collect();
+        let region = table.column_of(&regions, Role::Region);
         let places = [by_station.as_deref().unwrap_or_default(), area.as_slice(), region.as_slice()].concat();
         table.check_unused(&places, self.request)?;
-        if let Some(columns) =
-            by_station.as_ref().filter(|columns| table.is_register(columns, stations(), &contests, area))
+        if let Some(columns) = &by_station
+            && table.is_register(columns, stations(), &contests, area)
         {
             // Use the table's regions only if the files have none, or if the table has all of theirs and more.
-            let counted: BTreeSet<&str> =
-                stations().filter_map(|station| Some(station.region.as_ref()?.as_str())).collect();
             let adds_regions = |index: &usize| {
                 let listed: BTreeSet<&str> = table.rows().map(|row| row[*index].as_str()).collect();
-                counted.is_empty()
-                    || (listed.is_superset(&counted) && listed.len() > counted.len() && !listed.contains(""))
+                regions.is_empty()
+                    || (listed.is_superset(&regions) && listed.len() > regions.len() && !listed.contains(""))
             };
             self.write_register(&table, columns, area, table.column_headed(Role::Region).filter(adds_regions))?;
             return Ok(Vec::new());
@@ -122,11 +118,7 @@ impl Editor<'_> {
                 _ if is_whole && table.applies_to_whole(contest, count, contests.len()) => {
                     BTreeMap::from([(contest.constituencies[0].id.clone(), table.sum())])
                 }
-                _ => {
-                    let reason = msg!("voters-places-unmatched");
-                    let help = msg!("hint-spell-places");
-                    return Err(table.source.error(reason, help).into());
-                }
+                _ => return Err(table.source.error(msg!("voters-places-unmatched"), msg!("hint-spell-places")).into()),
             });
         }
         Ok(entitled)
@@ -146,9 +138,13 @@ impl Editor<'_> {
             return Ok(());
         }
         let text = msg!("invalid-ballots-missing", invalid);
-        let advice = Answer::advice(msg!("hint-add-invalid-ballots"));
-        self.request
-            .ask_unless_confirmed("total-differs=invalid", Question::new(Check::TotalDiffers, file, text, [advice]))
+        self.request.require_confirmation(
+            "total-differs=invalid",
+            Check::TotalDiffers,
+            &file,
+            text,
+            msg!("hint-add-invalid-ballots"),
+        )
     }
 
     /// Writes the numbers of eligible and present voters into the text, scaled like the weights if ballots are
@@ -161,11 +157,12 @@ impl Editor<'_> {
             let sums = count.sums().map_or_default(|sums| sums.constituencies);
             for (id, VoterCounts { voters, present }) in entitled {
                 let voters = voters.map(|voters| voters.saturating_mul(unit));
-                let cast = sums.get(&id).map_or(0, |sum| ballots_cast(sum, contest.votes_each));
-                if let Some(voters) = voters.filter(|voters| cast > *voters) {
-                    let (place, ballots) = (visible(id.as_str()), cast);
-                    let reason = if contest.constituencies.len() > 1 {
-                        msg!("place-ballots-exceed-voters", place, ballots, voters)
+                let ballots = sums.get(&id).map_or(0, |sum| ballots_cast(sum, contest.votes_each));
+                if let Some(voters) = voters
+                    && ballots > voters
+                {
+                    let reason = if is_divided(contest) {
+                        msg!("place-ballots-exceed-voters", place = visible(id.as_str()), ballots, voters)
                     } else {
                         msg!("ballots-exceed-voters", ballots, voters)
                     };
@@ -175,9 +172,8 @@ impl Editor<'_> {
                 let listed = stations
                     .map(|station| station.count.account(Account::OnList).map(u128::from))
                     .sum::<Option<u128>>();
-                if let Some((voters, listed)) = voters
-                    .zip(listed)
-                    .filter(|(voters, listed)| ![0, u128::from(*voters), u128::from(cast)].contains(listed))
+                if let Some((voters, listed)) = voters.zip(listed)
+                    && ![0, voters.into(), ballots.into()].contains(&listed)
                 {
                     let text = msg!("voters-sum-differs", voters, listed);
                     let question = Question::new(Check::VotersDiffer, format!("`{option}`"), text, []);
@@ -187,11 +183,10 @@ impl Editor<'_> {
             }
         }
         for (contest, id, keys) in all {
-            let table = self.text_mut()?.constituency(contest, &id);
-            table.extend(number_entries(keys));
+            self.text_mut()?.constituency(contest, &id).extend(number_entries(keys));
         }
         if self.plan.weight_decimals.is_some() {
-            self.assume(&msg!("assumed-weighted-voters"))?;
+            self.text_mut()?.add_assumption(&msg!("assumed-weighted-voters"))?;
         }
         Ok(())
     }
@@ -204,9 +199,8 @@ impl Editor<'_> {
         region: Option<usize>,
     ) -> Result<(), ImportError> {
         let option = format!("--voters {}", table.source.path.display());
-        if self.plan.weight_decimals.is_some_and(|decimals| decimals > 0) {
-            let reason = msg!("decimal-weights-need-total");
-            return Err(option_error(&option, reason));
+        if self.plan.weight_decimals > Some(0) {
+            return Err(option_error(&option, msg!("decimal-weights-need-total")));
         }
         let (file, contests) = (self.add_file(&table.source.path), self.contests()?);
 
@@ -219,20 +213,13 @@ impl Editor<'_> {
         columns.insert("on_list", value(column_position(table.column)));
         let mut register = table.as_register(&file);
         register.insert("columns", Item::Table(columns));
-        self.text_mut()?.set_register(register, &option)
-    }
-}
-
-impl ElectionText {
-    fn set_register(&mut self, register: Table, option: &str) -> Result<(), ImportError> {
-        let file = |register: &Item| register.get("file").and_then(Item::as_str).map(str::to_owned);
-        let register = Item::Table(register);
-        if let Some(other) =
-            self.root().get("register").and_then(file).filter(|other| Some(other) != file(&register).as_ref())
+        let root = self.text_mut()?.root();
+        if let Some(other) = root.get("register").and_then(|register| register.get("file")?.as_str())
+            && other != file
         {
-            return Err(option_error(option, msg!("register-given-twice", other)));
+            return Err(option_error(&option, msg!("register-given-twice", other)));
         }
-        self.root().insert("register", register);
+        root.insert("register", Item::Table(register));
         Ok(())
     }
 }
@@ -260,8 +247,7 @@ fn voters_by_constituency<'c>(
             || table.source.error(msg!("voters-row-missing", names = quoted_names([*name])), msg!("hint-add-row"));
         let (_, row) = voters.remove(key).ok_or_else(missing_error)?;
         let [constituency] = Vec::from_iter(constituencies)[..] else {
-            let reason = msg!("voters-need-table");
-            return Err(option_error(&format!("--voters {}", table.source.path.display()), reason));
+            return Err(option_error(&format!("--voters {}", table.source.path.display()), msg!("voters-need-table")));
         };
         excess.extend(
             row.voters
@@ -286,7 +272,7 @@ fn voters_by_constituency<'c>(
 /// Returns the question about places with more ballots than voters. Each entry is (name, ballots, voters).
 fn excess_ballots_question(places: &[(&str, u64, u64)]) -> Message {
     let named = places.iter().take(MAX_NAMED).map(|(place, ballots, voters)| {
-        msg!("place-ballots-and-voters", place = format!("“{}”", visible(place)), ballots = *ballots, voters = *voters)
+        msg!("place-ballots-and-voters", place = format!("“{}”", visible(place)), ballots, voters)
     });
     let rest = (places.len() > MAX_NAMED).then(|| Message::same(format!("… ({})", places.len())));
     msg!("ask-turnout-too-high", places = joined(named.chain(rest), "; "))

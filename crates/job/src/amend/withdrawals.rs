@@ -10,9 +10,9 @@ use saylau_tally::outcome::Outcome;
 use saylau_tally::text::Id;
 use toml_edit::Table;
 
-use super::Editor;
 use super::runoff::{has_dropped_out, may_have_runoff, runoff_in};
 use super::text::{has_values, tables};
+use super::{Editor, single};
 use crate::contests::{has_name, option_name};
 use crate::names::{names_match, quoted_names};
 use crate::request::{ask, option_error};
@@ -49,7 +49,7 @@ fn find_runners<'c>(contests: &'c [Contest], written: &str) -> Vec<Runner<'c>> {
 }
 
 /// Returns the `--withdrawn` option for a candidate, qualified by the constituency if the name is ambiguous.
-pub(super) fn withdrawn_option(contests: &[Contest], (first, paper): (&Id, &Id), name: &str) -> Argument {
+pub(super) fn withdrawn_option(contests: &[Contest], first: &Id, paper: &Id, name: &str) -> Argument {
     let named = find_runners(contests, name);
     let namesake =
         named.iter().find(|runner| named.len() > 1 && (&runner.first.id, &runner.paper.id) == (first, paper));
@@ -119,13 +119,13 @@ impl Editor<'_> {
             runoff_in(contests, &runner.first.id, &runner.paper.id)
                 .is_some_and(|runoff| !has_name(runoff, runner.option))
         };
-        match (named, &named.iter().filter(is_missing).collect::<Vec<_>>()[..]) {
+        match (named, single(named.iter().filter(is_missing))) {
             ([] | [_], _) => Ok(named.first().copied()),
-            (_, [only]) if is_given => Ok(Some(**only)),
+            (_, Some(only)) if is_given => Ok(Some(*only)),
             ([first, ..], _) => {
                 let answer = |runner: &Runner| {
                     Answer::new(
-                        [withdrawn_option(contests, (&runner.first.id, &runner.paper.id), option_name(runner.option))],
+                        [withdrawn_option(contests, &runner.first.id, &runner.paper.id, option_name(runner.option))],
                         msg!("choice-this-withdrew"),
                     )
                 };
@@ -144,7 +144,7 @@ impl Editor<'_> {
     }
 
     fn drop_out(&mut self, Runner { first, paper, option }: Runner, contests: &[Contest]) -> Result<(), ImportError> {
-        if has_dropped_out(contests, (&first.id, &paper.id), &option.id) {
+        if has_dropped_out(contests, &first.id, &paper.id, &option.id) {
             return Ok(());
         }
         let out = [("constituency", paper.id.as_str()), ("option", option.id.as_str())];

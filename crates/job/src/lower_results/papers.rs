@@ -8,11 +8,11 @@ use saylau_ingest::below::Paper;
 use saylau_manifest::{PartSettings, Settings};
 use saylau_record::option_columns::OptionColumns;
 use saylau_tally::count::Account;
-use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
+use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role};
 use saylau_tally::finding::{Code, Finding};
-use saylau_tally::text::Language;
 
 use super::PartResult;
+use crate::contests::{is_second_round, option_name};
 
 /// Returns `true` if two contests elect the same kind of office under the same rule.
 pub(crate) fn is_same_vote(first: &Contest, second: &Contest) -> bool {
@@ -59,7 +59,7 @@ pub(super) fn match_papers(
                         options.insert(option.id.clone(), target.options[local].id.clone());
                     }
                     None if count.is_none_or(|count| count.votes[index] == 0) => {}
-                    None => return Err(unknown_value(received, "options", option.name.get(Language::English))),
+                    None => return Err(unknown_value(received, "options", option_name(option))),
                 }
             }
             papers.push(Paper {
@@ -95,9 +95,8 @@ fn match_contest(
         return Err(received.mismatch(Code::BelowOtherElection, "date", day, received.day(part_contest)));
     }
     // A commission may have counted the runoff as a standalone contest, in which case the date identifies it.
-    let is_same_round = |target: &Contest| {
-        (target.round == Round::First) == (part_contest.round == Round::First) || day > election.date
-    };
+    let is_same_round =
+        |target: &Contest| is_second_round(target) == is_second_round(part_contest) || day > election.date;
     index
         .filter(|index| {
             is_same_vote(&election.contests[*index], part_contest) && is_same_round(&election.contests[*index])
@@ -108,13 +107,9 @@ fn match_contest(
 }
 
 fn match_option(part_option: &BallotOption, paper: &Constituency, part: &PartSettings) -> Option<usize> {
-    let name = part.local_name(part_option.name.get(Language::English));
+    let name = part.local_name(option_name(part_option));
     let is_match = |target: &BallotOption| {
-        if is_unnamed(part_option) {
-            target.role == part_option.role
-        } else {
-            target.name.get(Language::English) == name
-        }
+        if is_unnamed(part_option) { target.role == part_option.role } else { option_name(target) == name }
     };
     let candidates: Vec<usize> = (0..paper.options.len()).filter(|index| is_match(&paper.options[*index])).collect();
     // Options with the same name are distinguished by identifier.

@@ -83,8 +83,7 @@ impl SideTable {
         let is_error = |cell: &&String| cell.starts_with('#') && (cell.ends_with(['!', '?']) || *cell == "#N/A");
         for (row, line) in self.rows.iter().zip(&self.lines) {
             if let Some(cell) = used.iter().map(|index| &row[*index]).find(is_error) {
-                let reason = msg!("spreadsheet-error-cell", line, cell);
-                return Err(self.error(reason, msg!("hint-correct-file")).into());
+                return Err(self.error(msg!("spreadsheet-error-cell", line, cell), msg!("hint-correct-file")).into());
             }
         }
         let cell = |row: &[String], index: Option<usize>| {
@@ -113,8 +112,7 @@ impl SideTable {
         let is_ambiguous = |candidate: &Candidate| names[&(&candidate.constituency, &candidate.code)].len() > 1;
         if let Some(code) = all.iter().find_map(|candidate| candidate.code.as_ref().filter(|_| is_ambiguous(candidate)))
         {
-            let help = msg!("hint-unique-codes");
-            return Err(self.error(msg!("code-ambiguous", code), help).into());
+            return Err(self.error(msg!("code-ambiguous", code), msg!("hint-unique-codes")).into());
         }
         let namesakes: Vec<bool> =
             all.iter().map(|candidate| codes[&(&candidate.constituency, &candidate.name)].len() > 1).collect();
@@ -145,8 +143,7 @@ impl Columns {
             |index: &usize| table.rows[1..].iter().all(|row| row[*index].contains(|c: char| c.is_ascii_digit()));
         let numbered = chosen.filter(|index| labelled.is_some_and(|labelled| labelled != *index) && has_codes(index));
         let Some(name) = chosen.filter(|_| numbered.is_none()).or(labelled).or(party) else {
-            let help = msg!("hint-candidate-columns");
-            let no_names_error = || table.error(msg!("candidate-column-missing"), help);
+            let no_names_error = || table.error(msg!("candidate-column-missing"), msg!("hint-candidate-columns"));
             return (header.len() == 1).then(Self::default).ok_or_else(no_names_error);
         };
         let code = others().find(|index| is_code(index) && !table.is_row_number(*index)).or(numbered);

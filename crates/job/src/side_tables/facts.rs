@@ -128,8 +128,7 @@ fn registration_order(table: &SideTable, rows: &[Vec<String>], index: usize) -> 
         let days = days(cell);
         // Only dates with slashes may have the month first.
         if cell.contains('/') && days.first() != days.last() {
-            let reason = msg!("date-ambiguous", cell = visible(cell));
-            return Err(table.error(reason, msg!("hint-registration-format")));
+            return Err(table.error(msg!("date-ambiguous", cell = visible(cell)), msg!("hint-registration-format")));
         }
         Ok(days.first().copied())
     };

@@ -63,8 +63,7 @@ impl Members {
         let (members, keys) = (all.len() as u64, all.iter().filter(|member| !member.key.is_empty()).count() as u64);
         let must_sign = Commission::majority(members);
         if (1..must_sign).contains(&keys) {
-            let reason = msg!("too-few-member-keys", must_sign, keys, members);
-            return Err(table.error(reason, msg!("hint-keys-or-paper")));
+            return Err(table.error(msg!("too-few-member-keys", must_sign, keys, members), msg!("hint-keys-or-paper")));
         }
         Ok(Self { title: table.title, all })
     }
@@ -98,10 +97,10 @@ impl MemberColumns {
         let count =
             |index: usize, predicate: fn(&str) -> bool| table.rows.iter().filter(|row| predicate(&row[index])).count();
         let roles = |index: &usize| count(*index, |cell| role(cell).is_some() && !is_key(cell));
-        let help = || msg!("hint-member-rows");
         let score = |index: &usize| (words::has(&first[*index], "member-role-header"), roles(index));
         let role_column = table.columns().filter(|index| roles(index) > 0).max_by_key(score);
-        let role_column = role_column.ok_or_else(|| table.error(msg!("role-column-missing"), help()))?;
+        let role_column =
+            role_column.ok_or_else(|| table.error(msg!("role-column-missing"), msg!("hint-member-rows")))?;
         let has_header = role(&first[role_column]).is_none()
             && first.iter().any(|cell| {
                 ["name-header", "name-part-header", "member-role-header"]
@@ -113,8 +112,7 @@ impl MemberColumns {
         let key = others()
             .find(|index| count(*index, is_key) > 0)
             .or_else(|| others().find(|index| has_heading(index, "member-key-header")));
-        let others = || others().filter(|index| Some(*index) != key);
-        let others = || others().filter(|index| !has_heading(index, "member-body-header"));
+        let others = || others().filter(|index| Some(*index) != key && !has_heading(index, "member-body-header"));
         let mut names = if has_header { parts_of_name(table, others()) } else { Vec::new() };
         if names.is_empty() {
             let has_words =
@@ -124,7 +122,7 @@ impl MemberColumns {
             );
         }
         if names.is_empty() {
-            return Err(table.error(msg!("member-column-missing"), help()));
+            return Err(table.error(msg!("member-column-missing"), msg!("hint-member-rows")));
         }
         Ok(Self { names, role: role_column, key, has_header })
     }
@@ -150,8 +148,7 @@ impl MemberColumns {
         let Some(cell) = self.key.map(|index| &row[index]).filter(|cell| cell.contains(char::is_alphanumeric)) else {
             return Ok(Member { name, role, key: String::new() });
         };
-        let help = msg!("hint-key-cell");
-        let key = public_key(cell, path).map_err(|reason| (reason, help))?;
+        let key = public_key(cell, path).map_err(|reason| (reason, msg!("hint-key-cell")))?;
         let has_key =
             |other: &&Member| PublicKey::read(&other.key).is_ok_and(|other| other.is_of_the_same_holder(&key));
         match before.iter().find(has_key) {
@@ -195,12 +192,12 @@ fn is_key(cell: &str) -> bool {
 fn public_key(cell: &str, path: &InputPath) -> Result<PublicKey, Message> {
     let is_line = cell.contains(" AAAA") || cell.starts_with("-----");
     let file = path.store().at(path.with_file_name("")).join(cell);
-    let read = || {
-        file.read()
-            .map(|bytes| String::from_utf8_lossy(&bytes).into_owned())
-            .map_err(|error| msg!("cannot-read-key", file = file.display(), error))
+    let line = if is_line {
+        cell.to_owned()
+    } else {
+        let bytes = file.read().map_err(|error| msg!("cannot-read-key", file = file.display(), error))?;
+        String::from_utf8_lossy(&bytes).into_owned()
     };
-    let line = if is_line { cell.to_owned() } else { read()? };
     if line.contains("PRIVATE KEY") {
         return Err(msg!("private-key-given"));
     }

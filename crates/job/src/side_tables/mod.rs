@@ -9,7 +9,7 @@ use std::ops::Range;
 
 use saylau_i18n::message::{Message, msg};
 use saylau_ingest::checks::Check;
-use saylau_ingest::import::{Answer, ImportError, Question, Role, files, side_table, words};
+use saylau_ingest::import::{ImportError, Role, files, side_table, words};
 use saylau_sources::error::{Error, ErrorKind, Spot};
 use saylau_sources::input::InputPath;
 use saylau_sources::opening::OpenSettings;
@@ -137,10 +137,8 @@ impl SideTable {
             if let Some((row, line)) = self.rows.iter().zip(&self.lines).skip(1).find(is_void) {
                 let (name, cell) = (visible(&row[used[0]]), visible(&row[index]));
                 let text = msg!("ask-flagged-member", name, cell, header);
-                let advice = Answer::advice(msg!("hint-remove-row"));
-                let question =
-                    Question::new(Check::RowStatus, format!("{}:{line}", self.path.display()), text, [advice]);
-                request.ask_unless_confirmed(&format!("column={header}"), question)?;
+                let (entry, place) = (format!("column={header}"), format!("{}:{line}", self.path.display()));
+                request.require_confirmation(&entry, Check::RowStatus, &place, text, msg!("hint-remove-row"))?;
             }
         }
         Ok(())

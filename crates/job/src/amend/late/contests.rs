@@ -11,9 +11,9 @@ use saylau_tally::text::{Id, Language};
 use toml_edit::Table;
 
 use super::Addition;
-use crate::amend::Editor;
 use crate::amend::text::english_text;
-use crate::contests::{contests_share_candidates, is_second_round, option_name, unused_contest_id};
+use crate::amend::{Editor, single};
+use crate::contests::{all_papers, contests_share_candidates, is_second_round, option_name, unused_contest_id};
 use crate::names::{matches_name, quoted_names};
 use crate::request::ask;
 
@@ -23,7 +23,7 @@ const UNTITLED: &str = "contest";
 /// Returns the options on all ballot papers of `contests`.
 pub(super) fn candidates(contests: &[Contest]) -> Vec<Candidate> {
     let mut lines = Vec::new();
-    for paper in contests.iter().flat_map(|contest| &contest.constituencies) {
+    for paper in all_papers(contests) {
         lines.extend(paper.options.iter().map(|option| Candidate {
             name: option_name(option).to_owned(),
             code: Some(option.id.to_string()).filter(|id| id != option_name(option)),
@@ -46,13 +46,10 @@ impl Editor<'_> {
         contests: &[Contest],
         date: Date,
     ) -> Result<(DraftChoices, Option<RuleFormat>), ImportError> {
-        let Some(first) = contests.first() else {
-            return Err(msg!("only-second-round").into());
-        };
-        let has_senate = self.edition().has_senate();
+        let first = contests.first().ok_or(msg!("only-second-round"))?;
         let kind = match first.kind {
             ContestKind::President => Kind::President,
-            ContestKind::MajilisList if !has_senate => Kind::KurultaiList,
+            ContestKind::MajilisList if !self.edition().has_senate() => Kind::KurultaiList,
             ContestKind::MajilisList | ContestKind::MajilisConstituency => Kind::Majilis,
             ContestKind::Senate => Kind::Senate,
             ContestKind::Akim => Kind::Akim,
@@ -63,10 +60,10 @@ impl Editor<'_> {
         let stored = ElectionFormat::parse(&self.plan.toml)?.contest.into_iter().map(toml::Spanned::into_inner);
         let rule = stored.filter(|contest| contest.id.get_ref() == first.id.as_str()).find_map(|contest| contest.rule);
         // No outcome is computed from these files alone, and they may lack the lists that these settings refer to.
-        let rule = rule.map(|rule| RuleFormat { list_threshold: None, threshold_in: None, ..rule.into_inner() });
-        let rule = rule.map(|rule| {
+        let rule = rule.map(toml::Spanned::into_inner).map(|rule| {
             let has_local_seats = first.constituencies.iter().any(|paper| paper.seats.is_some());
-            RuleFormat { seats: rule.seats.clone().or(has_local_seats.then(|| unspanned(1))), ..rule }
+            let seats = rule.seats.clone().or(has_local_seats.then(|| unspanned(1)));
+            RuleFormat { seats, list_threshold: None, threshold_in: None, ..rule }
         });
         let lists = contests.iter().find(|contest| kind == Kind::Maslikhat && contest.may_have_lists());
         let choices = DraftChoices {
@@ -90,8 +87,7 @@ impl Editor<'_> {
         let mut pairs = Vec::new();
         for incoming in addition.loaded.election.contests.clone() {
             if is_second_round(&incoming) && !contests.iter().all(is_second_round) {
-                let text = msg!("files-have-second-round");
-                return Err(ask(Check::Rounds, &addition.file, text, []));
+                return Err(ask(Check::Rounds, &addition.file, msg!("files-have-second-round"), []));
             }
             let is_same_vote = |other: &&Contest| {
                 std::mem::discriminant(&other.kind) == std::mem::discriminant(&incoming.kind)
@@ -131,12 +127,14 @@ fn find_contest<'c>(incoming: &Contest, candidates: &[&'c Contest]) -> Option<&'
     {
         return Some(&same.id);
     }
-    let shares_names = |other: &&&Contest| contests_share_candidates(other, incoming);
-    match (candidates, &candidates.iter().filter(shares_names).collect::<Vec<_>>()[..]) {
-        ([only], _) if !(may_be_several && is_titled(incoming) && is_titled(only)) => Some(&only.id),
-        (_, [only]) if !(may_be_several && is_titled(incoming)) => Some(&only.id),
-        _ => None,
+    let may_be_other = may_be_several && is_titled(incoming);
+    if let [only] = candidates
+        && !(may_be_other && is_titled(only))
+    {
+        return Some(&only.id);
     }
+    let sharing_names = candidates.iter().filter(|other| contests_share_candidates(other, incoming));
+    single(sharing_names).filter(|_| !may_be_other).map(|only| &only.id)
 }
 
 fn unknown_contest_error(incoming: &Contest, candidates: &[&Contest], file: &str) -> ImportError {
@@ -145,6 +143,5 @@ fn unknown_contest_error(incoming: &Contest, candidates: &[&Contest], file: &str
     let renamed = candidates.iter().take(5).filter(|_| incoming.id.as_str() != UNTITLED).map(|contest| {
         Answer::new([Argument::same(incoming.id.as_str(), contest.id.as_str())], msg!("choice-same-name"))
     });
-    let advice = Answer::advice(msg!("hint-name-contest"));
-    ask(Check::SeveralVotes, file, text, renamed.chain([advice]))
+    ask(Check::SeveralVotes, file, text, renamed.chain([Answer::advice(msg!("hint-name-contest"))]))
 }

@@ -25,7 +25,7 @@ use super::Editor;
 use super::text::ElectionText;
 use crate::contests::is_second_round;
 use crate::paths::is_election_folder;
-use crate::pipes::buffer_if_pipe;
+use crate::pipes::buffer_pipes;
 use crate::plan::Plan;
 use crate::request::option_error;
 
@@ -57,7 +57,7 @@ impl Editor<'_> {
     /// Adds the files that were passed along with the election folder.
     pub(super) fn apply_late_files(&mut self) -> Result<(), ImportError> {
         let request = self.request;
-        let paths: Vec<&InputPath> = request.paths.iter().filter(|path| !is_election_folder(path)).collect();
+        let paths: Vec<_> = request.paths.iter().filter(|path| !is_election_folder(path)).cloned().collect();
         if !self.plan.is_stored || paths.is_empty() || self.plan.has_lower_commissions() {
             let has_files = self.plan.is_stored && !request.details.second_round.is_empty();
             if request.decisions.replace && (!has_files || self.plan.has_lower_commissions()) {
@@ -65,8 +65,7 @@ impl Editor<'_> {
             }
             return Ok(());
         }
-        let paths =
-            paths.into_iter().map(|path| buffer_if_pipe(path, &mut self.plan.piped)).collect::<Result<_, _>>()?;
+        let paths = buffer_pipes(&paths, &mut self.plan.piped)?;
         let mut paths = files::expand(&request.without_side_tables(paths)?)?;
         // Skip files that are already counted. This happens if a command is repeated or an input folder has grown.
         paths.retain(|path| !self.counts_file(path));
@@ -156,11 +155,10 @@ impl Editor<'_> {
     /// Moves the sources and files of `addition` into the election, as sources of the contests in `pairs`.
     pub(super) fn attach_sources(
         &mut self,
-        addition: Addition,
+        Addition { plan, mut text, .. }: Addition,
         pairs: &[(Id, Id)],
         folder: &str,
     ) -> Result<(), ImportError> {
-        let Addition { plan, mut text, .. } = addition;
         for (incoming, target) in pairs {
             text.rename_contest(incoming, target.as_str());
         }
@@ -169,7 +167,6 @@ impl Editor<'_> {
         text.tables("assumption").retain(|table| !is_single_vote_assumption(table));
         // The election's contests already record whether their ballot papers were explicit.
         text.forget_ballot_paper_source();
-        let folder = self.choose_subfolder(&plan, folder);
-        self.merge_plan(plan, text, &folder)
+        self.merge_plan(plan, text, folder)
     }
 }

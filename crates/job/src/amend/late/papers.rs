@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use saylau_i18n::message::msg;
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, Argument, ImportError, Question, words};
+use saylau_sources::error::Error;
 use saylau_tally::count::StationCount;
 use saylau_tally::election::{BallotOption, Constituency, Contest, Role};
 use saylau_tally::text::Id;
@@ -15,7 +16,8 @@ use crate::amend::Editor;
 use crate::amend::runoff::{name_answers, rename_options};
 use crate::amend::text::{get_str, number_entries, push_unique, strings};
 use crate::contests::{
-    all_options, counted_stations, has_all_candidates, is_nationwide, is_second_round, option_name, shares_candidates,
+    all_options, constituency_names, counted_stations, has_all_candidates, is_nationwide, is_second_round, option_name,
+    shares_candidates,
 };
 use crate::names::{area_key, matches_name, names_match, quoted_names};
 use crate::request::ask;
@@ -63,10 +65,9 @@ impl Editor<'_> {
         incoming: &Id,
         target: &Id,
     ) -> Result<MappedContest, ImportError> {
-        let contests = addition.loaded.election.contest(incoming).zip(self.loaded.election.contest(target));
-        let Some((incoming, before)) = contests.map(|(incoming, before)| (incoming.clone(), before.clone())) else {
-            return Err(saylau_sources::error::Error::internal("a paired contest is missing").into());
-        };
+        let contests =
+            addition.loaded.election.contest(incoming).cloned().zip(self.loaded.election.contest(target).cloned());
+        let (incoming, before) = contests.ok_or_else(|| Error::internal("a paired contest is missing"))?;
         let mut mapped =
             MappedContest { incoming: incoming.id.clone(), target: before.clone(), papers: BTreeMap::new() };
         let mut ids = BTreeMap::new();
@@ -77,11 +78,11 @@ impl Editor<'_> {
             .map(|(index, paper)| (area_key(paper.id.as_str()), index))
             .collect();
         for paper in &incoming.constituencies {
-            let index = match self.find_constituency(addition, (&incoming, paper), &before, &by_id)? {
+            let index = match self.find_constituency(addition, &incoming, paper, &before, &by_id)? {
                 Some(index) => index,
                 None => self.add_constituency(addition, paper, &mut mapped.target)?,
             };
-            let options = self.map_options(addition, (&incoming, paper), &mut mapped.target, index)?;
+            let options = self.map_options(addition, &incoming.id, paper, &mut mapped.target, index)?;
             let renamed = paper.options.iter().zip(&options).filter(|(option, id)| option.id != **id);
             ids.extend(renamed.map(|(option, id)| (option.id.to_string(), id.to_string())));
             mapped.papers.insert(paper.id.clone(), (mapped.target.constituencies[index].id.clone(), options));
@@ -96,7 +97,8 @@ impl Editor<'_> {
     fn find_constituency(
         &mut self,
         addition: &mut Addition,
-        (incoming, paper): (&Contest, &Constituency),
+        incoming: &Contest,
+        paper: &Constituency,
         target: &Contest,
         by_id: &BTreeMap<String, usize>,
     ) -> Result<Option<usize>, ImportError> {
@@ -117,8 +119,7 @@ impl Editor<'_> {
                 Answer::new([Argument::placeholder("column", "constituency=N")], msg!("choice-named-in-column")),
                 Answer::new([Argument::new("column", "constituency=file")], msg!("choice-named-by-file")),
             ];
-            let text = msg!("ask-which-constituency");
-            return Err(ask(Check::Reading, &addition.file, text, answers));
+            return Err(ask(Check::Reading, &addition.file, msg!("ask-which-constituency"), answers));
         }
         match found.map(|index| &target.constituencies[index].id) {
             Some(known) if *known != paper.id => {
@@ -137,23 +138,23 @@ impl Editor<'_> {
         paper: &Constituency,
         target: &mut Contest,
     ) -> Result<usize, ImportError> {
-        let (id, file) = (&paper.id, addition.file.clone());
+        let (id, file) = (&paper.id, &addition.file);
         if !(is_second_round(target) || self.has_open_constituencies(&target.id)? || self.has_open_paper(&target.id)?) {
-            let known = quoted_names(target.constituencies.iter().map(|paper| paper.id.as_str()));
+            let known = constituency_names(target);
             let text = msg!("constituency-not-in-election", id, known);
-            let advice = Answer::advice(msg!("hint-add-constituency"));
-            return Err(ask(Check::ChoiceUnknown, file, text, [advice]));
+            return Err(ask(Check::ChoiceUnknown, file, text, [Answer::advice(msg!("hint-add-constituency"))]));
         }
         let table = self.text_mut()?.contest(&target.id);
         let is_shared = table.contains_key("option") && !table.contains_key("options");
         let has_all = |other: &&Constituency| has_all_candidates(other, &paper.options);
         let duplicate = target.constituencies.iter().find(has_all).filter(|_| !is_shared && !target.may_have_lists());
-        if let Some(duplicate) = duplicate.filter(|duplicate| {
-            self.loaded.election.contest(&target.id).is_some_and(|before| before.constituency(&duplicate.id).is_some())
-        }) {
+        if let Some(duplicate) = duplicate
+            && let Some(before) = self.loaded.election.contest(&target.id)
+            && before.constituency(&duplicate.id).is_some()
+        {
             let text = msg!("ask-new-constituency", id, other = duplicate.id);
-            let question = Question::new(Check::SeveralVotes, file, text, [Answer::advice(msg!("hint-correct-file"))]);
-            self.request.ask_unless_confirmed(&format!("several-votes={id}"), question)?;
+            let (entry, hint) = (format!("several-votes={id}"), msg!("hint-correct-file"));
+            self.request.require_confirmation(&entry, Check::SeveralVotes, file, text, hint)?;
         }
         let shared = target.constituencies.first().filter(|_| is_shared);
         let options = shared.map_or_default(|paper| paper.options.clone());
@@ -165,7 +166,8 @@ impl Editor<'_> {
     fn map_options(
         &mut self,
         addition: &mut Addition,
-        (incoming, paper): (&Contest, &Constituency),
+        incoming: &Id,
+        paper: &Constituency,
         target: &mut Contest,
         index: usize,
     ) -> Result<Vec<Id>, ImportError> {
@@ -199,9 +201,9 @@ impl Editor<'_> {
         let missing: Vec<_> = known.options.iter().filter(|option| !ids.contains(&option.id)).collect();
         let new = &target.constituencies[index].options[known.options.len()..];
         let mut without_figures = Vec::new();
-        if !missing.is_empty() && has_totals(&mut addition.text, &incoming.id) {
+        if !missing.is_empty() && has_totals(&mut addition.text, incoming) {
             without_figures.extend(missing.into_iter().filter(|option| option.role != Role::Withdrawn));
-            addition.text.count_missing_as_zero(&incoming.id);
+            addition.text.count_missing_as_zero(incoming);
         }
         if !new.is_empty() && is_counted && has_totals(self.text_mut()?, &target.id) {
             without_figures.extend(new);
@@ -250,7 +252,7 @@ impl Editor<'_> {
             return Ok(());
         }
         let text = msg!("ask-unknown-name", written, names = quoted_names(names()));
-        let question = Question::new(Check::ChoiceUnknown, addition.file.clone(), text, name_answers(written, known));
+        let question = Question::new(Check::ChoiceUnknown, &addition.file, text, name_answers(written, known));
         if is_open {
             self.request.ask_unless_confirmed(&format!("name={written}"), question)
         } else {
@@ -261,7 +263,7 @@ impl Editor<'_> {
     /// Writes the ballot papers of the contest if they differ from those `before`.
     fn write_papers(
         &mut self,
-        addition: &mut Addition,
+        addition: &Addition,
         mapped: &MappedContest,
         before: &Contest,
     ) -> Result<(), ImportError> {
@@ -291,7 +293,7 @@ impl Editor<'_> {
     }
 
     /// Adds the parties that appear only in the late files.
-    pub(super) fn copy_parties(&mut self, addition: &mut Addition) -> Result<(), ImportError> {
+    pub(super) fn copy_parties(&mut self, addition: &Addition) -> Result<(), ImportError> {
         for party in &addition.loaded.election.parties {
             let parties = self.text_mut()?.tables("party");
             if parties.iter().all(|known| get_str(known, "id") != Some(party.id.as_str())) {

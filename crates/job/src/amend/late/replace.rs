@@ -8,6 +8,7 @@ use saylau_tally::text::Id;
 use super::papers::MappedContest;
 use super::stations::Replaced;
 use crate::amend::Editor;
+use crate::contests::is_divided;
 use crate::request::Decisions;
 
 impl Editor<'_> {
@@ -23,14 +24,13 @@ impl Editor<'_> {
                 let (old, new) = (old.count.votes.get(index), new_votes.get(&option.id));
                 (option.id.as_str(), Some(old.copied().unwrap_or(0)), Some(new.copied().unwrap_or(0)))
             });
-            let accounts =
-                Account::ALL.map(|account| (account, old.count.account(account), new.count.account(account)));
-            let accounts = accounts.into_iter().filter_map(|(account, old, new)| match (account, old, new) {
-                // The voters may come from the register, and 0 invalid ballots may be assumed.
-                (Account::OnList, _, None) | (Account::Invalid, None, Some(0)) => None,
-                _ => Some((account.name(), old, new)),
+            let accounts = Account::ALL.into_iter().filter_map(|account| {
+                match (account, old.count.account(account), new.count.account(account)) {
+                    // The voters may come from the register, and 0 invalid ballots may be assumed.
+                    (Account::OnList, _, None) | (Account::Invalid, None, Some(0)) => None,
+                    (_, old, new) => Some((account.name(), old, new)),
+                }
             });
-            let is_divided = mapped.target.constituencies.len() > 1;
             for (figure, before, after) in votes.chain(accounts).filter(|(_, before, after)| before != after) {
                 rows.push([
                     day.map_or_default(|day| day.to_string()),
@@ -41,7 +41,7 @@ impl Editor<'_> {
                     figure.to_owned(),
                     before.map_or_default(|figure| figure.to_string()),
                     after.map_or_default(|figure| figure.to_string()),
-                    if is_divided { old.constituency.to_string() } else { String::new() },
+                    if is_divided(&mapped.target) { old.constituency.to_string() } else { String::new() },
                 ]);
             }
         }

@@ -4,14 +4,16 @@ use std::collections::BTreeSet;
 
 use saylau_i18n::message::msg;
 use saylau_ingest::checks::Check;
-use saylau_ingest::import::{Answer, ImportError, Question};
+use saylau_ingest::import::ImportError;
 use saylau_tally::text::Id;
 use toml_edit::{Array, InlineTable, Item, Table, Value, value};
 
 use super::Addition;
 use super::papers::MappedContest;
 use crate::amend::Editor;
-use crate::amend::text::{ElectionText, column_key, get_str, get_table_mut, is_totals_source, push_unique};
+use crate::amend::text::{
+    ElectionText, column_key, get_str, get_table_mut, is_totals_source, items, push_unique, strings,
+};
 
 /// The `--confirm` value which states that each station numbers its ballots separately.
 const NUMBERS_RESTART: &str = "ballot-repeated=stations";
@@ -19,14 +21,6 @@ const NUMBERS_RESTART: &str = "ballot-repeated=stations";
 /// Returns the value of a key of `[source.columns]`.
 pub(super) fn column<'t>(source: &'t Table, key: &str) -> Option<&'t Value> {
     source.get("columns")?.get(key)?.as_value()
-}
-
-/// Returns the items of a value that may be one item or an array.
-pub(super) fn items(value: Option<&Value>) -> Vec<Value> {
-    match value {
-        Some(Value::Array(array)) => array.iter().cloned().collect(),
-        value => value.into_iter().cloned().collect(),
-    }
 }
 
 pub(super) fn set_columns(source: &mut Table, key: &str, columns: Vec<Value>) {
@@ -56,9 +50,7 @@ pub(super) fn has_totals(text: &mut ElectionText, contest: &Id) -> bool {
 /// Makes a source skip the rows of `stations`. Returns `false` if its stations are not named by a single column.
 pub(super) fn skip_stations(source: &mut Table, stations: &BTreeSet<&Id>) -> bool {
     let [station] = &items(column(source, "station"))[..] else { return false };
-    let Some(key) = column_key(station) else {
-        return false;
-    };
+    let Some(key) = column_key(station) else { return false };
     let names = stations.iter().map(|station| Value::from(station.as_str()));
     if is_totals_source(source) {
         drop_rows(source, &key, names);
@@ -75,11 +67,11 @@ pub(super) fn skip_stations(source: &mut Table, stations: &BTreeSet<&Id>) -> boo
 pub(super) fn drop_totals(source: &mut Table) {
     let Some(totals) = source.remove("total") else { return };
     for (key, cells) in totals.as_table_like().into_iter().flat_map(toml_edit::TableLike::iter) {
-        drop_rows(source, key, items(cells.as_value()).into_iter());
+        drop_rows(source, key, items(cells.as_value()));
     }
 }
 
-fn drop_rows(source: &mut Table, column: &str, cells: impl Iterator<Item = Value>) {
+fn drop_rows(source: &mut Table, column: &str, cells: impl IntoIterator<Item = Value>) {
     source.entry("drop").or_insert(value(InlineTable::new()));
     if let Some(rules) = get_table_mut(source, "drop") {
         let earlier = items(rules.get(column).and_then(Item::as_value));
@@ -108,10 +100,7 @@ impl Editor<'_> {
             match (weight_decimals(source), decimals) {
                 (Some(found), Some(decimals)) if found <= decimals => source["weight"]["decimals"] = value(decimals),
                 (None, None) => {}
-                _ => {
-                    let file = &addition.file;
-                    return Err(msg!("weights-differ", file).into());
-                }
+                _ => return Err(msg!("weights-differ", file = addition.file).into()),
             }
             let stations = items(column(source, "station"));
             let is_numbered = column(source, "ballot").is_some() && column(source, "ballot_within").is_none();
@@ -133,10 +122,7 @@ impl Editor<'_> {
         if has_incoming_totals && stored.iter().all(is_ballots_source) {
             contest.extend(incoming_table.get("unstated_invalid").cloned().map(|item| ("unstated_invalid", item)));
         }
-        if items(incoming_table.get("assumed").and_then(Item::as_value))
-            .iter()
-            .any(|entry| entry.as_str() == Some("no-repeats"))
-        {
+        if strings(incoming_table, "assumed").any(|entry| entry == "no-repeats") {
             push_unique(contest, "assumed", "no-repeats");
         }
         Ok(())
@@ -144,9 +130,8 @@ impl Editor<'_> {
 
     /// Asks about late ballots whose numbers duplicate those of ballots from other stations.
     pub(super) fn ask_about_ballot_numbers(&self) -> Result<(), ImportError> {
-        let text = msg!("ask-reused-numbers");
-        let advice = Answer::advice(msg!("hint-remove-same-ballots"));
+        let (text, hint) = (msg!("ask-reused-numbers"), msg!("hint-remove-same-ballots"));
         let place = self.plan.files.last().map_or_default(|(path, _)| path.display().to_string());
-        self.request.ask_unless_confirmed(NUMBERS_RESTART, Question::new(Check::BallotRepeated, place, text, [advice]))
+        self.request.require_confirmation(NUMBERS_RESTART, Check::BallotRepeated, &place, text, hint)
     }
 }

@@ -14,8 +14,8 @@ use toml_edit::{Item, Table, Value};
 
 use super::Addition;
 use super::papers::MappedContest;
-use super::sources::{column, counted_sources, drop_totals, items, set_columns, skip_stations};
-use crate::amend::text::{ElectionText, get_str};
+use super::sources::{column, counted_sources, drop_totals, set_columns, skip_stations};
+use crate::amend::text::{ElectionText, get_str, items};
 use crate::amend::{Editor, single};
 use crate::contests::{counted_stations, is_second_round};
 use crate::names::{match_key, names_match, quoted_names};
@@ -35,9 +35,13 @@ fn may_be_same(left: &Id, right: &Id) -> bool {
     segments.all(|(left, right)| names_match(left, right))
 }
 
+/// Returns whether two regions have the same name, or `None` if one of them is unknown.
+fn regions_match(old: Option<&Id>, new: Option<&Id>) -> Option<bool> {
+    Some(names_match(old?.as_str(), new?.as_str()))
+}
+
 fn is_in_other_region(old: &StationCount, new: &StationCount) -> bool {
-    let regions = old.region.as_ref().zip(new.region.as_ref());
-    regions.is_some_and(|(old, new)| !names_match(old.as_str(), new.as_str()))
+    regions_match(old.region.as_ref(), new.region.as_ref()) == Some(false)
 }
 
 /// Returns the kind of place that a source's rows describe, or `None` if the place comes only from the file name.
@@ -125,7 +129,7 @@ impl Editor<'_> {
         for station in &incoming_stations {
             let place = mapped.constituency(station);
             let namesakes = by_name.get(&station_key(&station.station)).into_iter().flatten();
-            let (here, elsewhere): (Vec<&StationCount>, Vec<&StationCount>) = namesakes
+            let (here, elsewhere): (Vec<&StationCount>, Vec<_>) = namesakes
                 .filter(|old| may_be_same(&old.station, &station.station))
                 .partition(|old| Some(&old.constituency) == place);
             let depth = |station: &StationCount| station.station.as_str().matches('/').count();
@@ -162,12 +166,13 @@ impl Editor<'_> {
             doubtful.extend(new.iter().copied().filter(has_counted_place).map(|station| &station.station));
         }
         if !doubtful.is_empty() {
-            let names = quoted_names(doubtful.iter().map(|station| station.as_str()));
-            let text = msg!("ask-already-counted", names);
-            let advice = Answer::advice(msg!("hint-match-place-names"));
-            self.request.ask_unless_confirmed(
+            let text = msg!("ask-already-counted", names = quoted_names(doubtful));
+            self.request.require_confirmation(
                 &confirmation,
-                Question::new(Check::PartsOverlap, addition.file.clone(), text, [advice]),
+                Check::PartsOverlap,
+                &addition.file,
+                text,
+                msg!("hint-match-place-names"),
             )?;
         }
         self.check_electorate(&new, mapped, &addition.file)?;
@@ -180,8 +185,7 @@ impl Editor<'_> {
         for source in counted_sources(&mut addition.text, incoming).filter(|_| !has_nothing_new) {
             if !stations.is_empty() {
                 if !skip_stations(source, &stations) {
-                    let reason = msg!("new-and-counted-stations");
-                    return Err(option_error("--replace", reason));
+                    return Err(option_error("--replace", msg!("new-and-counted-stations")));
                 }
                 drop_totals(source);
             }
@@ -203,30 +207,27 @@ impl Editor<'_> {
         incoming_stations: &[StationCount],
         mapped: &MappedContest,
     ) -> Result<(), ImportError> {
-        let annulments = self.loaded.election.contest(&mapped.target.id).map_or(&[][..], |contest| &contest.annulments);
+        let Some(contest) = self.loaded.election.contest(&mapped.target.id) else { return Ok(()) };
         let is_annulled = |new: &&StationCount| {
-            let place = mapped.constituency(new);
-            let region = new.region.as_ref().map(|region| match_key(region.as_str()));
-            annulments.iter().any(|annulment| {
+            contest.annulments.iter().any(|annulment| {
                 annulment.stations.iter().any(|old| {
-                    let theirs = old.region.as_ref().map(|region| match_key(region.as_str()));
-                    let is_in_region = theirs.is_none() || region.is_none() || theirs == region;
-                    let is_in_place = place == Some(&old.constituency);
+                    let is_in_region = regions_match(old.region.as_ref(), new.region.as_ref());
+                    let is_in_place = mapped.constituency(new) == Some(&old.constituency);
                     match annulment.area {
-                        Area::Station => is_in_place && is_in_region && may_be_same(&old.station, &new.station),
-                        Area::Region => region.is_some() && theirs == region,
+                        Area::Station => {
+                            is_in_place && is_in_region != Some(false) && may_be_same(&old.station, &new.station)
+                        }
+                        Area::Region => is_in_region == Some(true),
                         Area::Constituency => is_in_place,
                     }
                 })
             })
         };
-        let annulled: Vec<&str> =
-            incoming_stations.iter().filter(is_annulled).map(|new| new.station.as_str()).collect();
+        let annulled: Vec<_> = incoming_stations.iter().filter(is_annulled).map(|new| &new.station).collect();
         if annulled.is_empty() {
             return Ok(());
         }
-        let names = quoted_names(annulled);
-        Err(msg!("station-is-annulled", names).into())
+        Err(msg!("station-is-annulled", names = quoted_names(annulled)).into())
     }
 
     /// Asks whether a stated number of voters includes the `new` stations, because a quorum may depend on it.
@@ -243,10 +244,8 @@ impl Editor<'_> {
         let Some(voters) = stated else { return Ok(()) };
         let text = msg!("ask-voters-include-new", voters);
         let answer = Answer::new([Argument::placeholder("voters", "N")], msg!("choice-new-voter-total"));
-        self.request.ask_unless_confirmed(
-            "voters-differ=late",
-            Question::new(Check::VotersDiffer, file.to_owned(), text, [answer]),
-        )
+        self.request
+            .ask_unless_confirmed("voters-differ=late", Question::new(Check::VotersDiffer, file, text, [answer]))
     }
 }
 
@@ -268,8 +267,8 @@ fn check_all_read(addition: &Addition) -> Result<(), ImportError> {
 }
 
 fn already_counted_error(replaced: &[Replaced], file: &str) -> ImportError {
-    let (names, count) = (quoted_names(replaced.iter().map(|(old, _)| old.station.as_str())), replaced.len() as u64);
-    let text = msg!("stations-already-counted", count, names);
+    let names = quoted_names(replaced.iter().map(|(old, _)| &old.station));
+    let text = msg!("stations-already-counted", count = replaced.len(), names);
     let answers = [
         Answer::new([Argument::placeholder("column", "station=N,M")], msg!("choice-other-stations")),
         Answer::advice(msg!("hint-replace-protocols")),

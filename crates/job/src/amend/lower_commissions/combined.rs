@@ -66,7 +66,7 @@ fn merge_list_settings(
         let list = respell(list, &request.reading.same);
         let is_settled = request.details.list_thresholds.iter().any(|(given, _)| is_alike(given, list));
         if !is_settled && all.list_thresholds().any(|(other, existing)| other == list && existing != threshold) {
-            return Err(ImportError::Usage(msg!("parts-differ-threshold", list)));
+            return Err(msg!("parts-differ-threshold", list).into());
         }
         all = all.list_threshold(list, threshold);
     }
@@ -103,8 +103,9 @@ impl<'r> CombinedElection<'r> {
     ) -> Result<(), ImportError> {
         let part = &received.record.election;
         self.remember_question(received);
-        if let Some((first, new)) =
-            self.question.as_deref().zip(single_question(part)).filter(|(first, new)| !is_alike(first, new))
+        if let Some(first) = &self.question
+            && let Some(new) = single_question(part)
+            && !is_alike(first, new)
         {
             self.ask_if_one_question(received, first, new)?;
         }
@@ -121,12 +122,9 @@ impl<'r> CombinedElection<'r> {
         }
         let is_runoff = is_runoff && !part.contests.iter().any(is_second_round);
         let (second_rounds, first_rounds): (Vec<_>, Vec<_>) =
-            part.contests.iter().partition(|contest| is_runoff || is_second_round(contest));
-        for (theirs, is_runoff) in first_rounds
-            .into_iter()
-            .map(|contest| (contest, false))
-            .chain(second_rounds.into_iter().map(|contest| (contest, true)))
-        {
+            part.contests.iter().partition(|contest| is_second_round(contest));
+        for theirs in first_rounds.into_iter().chain(second_rounds) {
+            let is_runoff = is_runoff || is_second_round(theirs);
             let Some(index) = self.add_contest(received, theirs, is_runoff, renamed)? else { continue };
             let ours = &mut self.election.contests[index];
             // If the parts disagree, clear the value, so that the higher commission is asked.
@@ -141,7 +139,7 @@ impl<'r> CombinedElection<'r> {
             let known = self.list_settings.remove(&ours.id).unwrap_or_default();
             self.list_settings.insert(ours.id.clone(), merge_list_settings(known, &theirs.lists, self.request)?);
             for paper in &theirs.constituencies {
-                self.add_paper(index, received, (theirs, paper), renamed)?;
+                self.add_paper(index, received, theirs, paper, renamed)?;
             }
         }
         Ok(())
@@ -245,16 +243,16 @@ impl<'r> CombinedElection<'r> {
 
     fn ask_if_one_question(&self, received: &PartResult, first: &str, second: &str) -> Result<(), ImportError> {
         let text = msg!("ask-merge-questions", first, second);
-        let advice = Answer::advice(msg!("hint-omit-result"));
-        let question = Question::new(Check::SeveralVotes, received.part().unwrap_or_default(), text, [advice]);
-        self.request.ask_unless_confirmed("several-votes=questions", question)
+        let (part, hint) = (received.part().unwrap_or_default(), msg!("hint-omit-result"));
+        self.request.require_confirmation("several-votes=questions", Check::SeveralVotes, part, text, hint)
     }
 
     fn add_paper(
         &mut self,
         index: usize,
         received: &PartResult,
-        (contest, theirs): (&Contest, &Constituency),
+        contest: &Contest,
+        theirs: &Constituency,
         renamed: &mut Renamed,
     ) -> Result<(), ImportError> {
         let ours = &self.election.contests[index];
@@ -283,12 +281,10 @@ impl<'r> CombinedElection<'r> {
         let has_eliminated =
             earlier.is_some() && theirs.options.iter().filter(|option| !is_unnamed(option)).count() > 2;
         let earlier = earlier.unwrap_or_default();
-        for (_, option) in theirs
-            .options
-            .iter()
-            .enumerate()
-            .filter(|(index, option)| !has_eliminated || is_unnamed(option) || votes.get(*index) > Some(&0))
-        {
+        for (position, option) in theirs.options.iter().enumerate() {
+            if has_eliminated && !is_unnamed(option) && votes.get(position) <= Some(&0) {
+                continue;
+            }
             let has_namesake = theirs
                 .options
                 .iter()
@@ -313,13 +309,14 @@ impl<'r> CombinedElection<'r> {
                 }
                 // Ask now: an earlier acceptance of differing ballot papers would silently cover this name.
                 if is_settled {
+                    let (name, part) = (option_name(&new), received.part().unwrap_or_default());
                     let question = Question::new(
                         Check::ChoiceUnknown,
-                        received.part().unwrap_or_default(),
-                        msg!("ask-new-name", name = option_name(&new)),
-                        [other_spelling_answer(option_name(&new))],
+                        part,
+                        msg!("ask-new-name", name),
+                        [other_spelling_answer(name)],
                     );
-                    self.request.ask_unless_confirmed(&format!("name={}", option_name(&new)), question)?;
+                    self.request.ask_unless_confirmed(&format!("name={name}"), question)?;
                 }
                 paper.options.push(new);
                 paper.options.len() - 1

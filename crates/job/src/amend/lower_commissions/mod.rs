@@ -28,11 +28,10 @@ use toml_edit::{InlineTable, Table, value};
 use self::combined::{CombinedElection, Renamed, is_alike};
 use self::submissions::Submission;
 use super::Editor;
-use super::text::ElectionText;
-use crate::amend::text::{get_str, has_values};
+use super::text::{ElectionText, get_str, has_values};
 use crate::contests::is_second_round;
 use crate::lower_results::PartResult;
-use crate::paths::is_election_folder;
+use crate::paths::{about_path, is_election_folder};
 use crate::plan::Plan;
 use crate::request::{Request, ask, law_format, option_error};
 use crate::signed_results::{is_result, results_in};
@@ -44,11 +43,11 @@ pub(crate) fn is_requested(request: &Request) -> bool {
 
 /// Drafts and counts the election that combines the request's results.
 pub(crate) fn plan(request: &Request) -> Result<Plan, ImportError> {
-    let about = request.paths[0].display().to_string();
+    let first = &request.paths[0];
     if request.hierarchy.lower_commissions.is_empty() {
         let meaning = msg!("choice-published-members");
         let answer = Answer::new([Argument::placeholder("lower-commissions", "FILE")], meaning);
-        return Err(ask(Check::Reading, about, msg!("ask-part-signers"), [answer]));
+        return Err(ask(Check::Reading, first.display().to_string(), msg!("ask-part-signers"), [answer]));
     }
     let commissions = commissions::published(request)?;
     let mut all = submissions::read_all(request.paths, request, &commissions)?;
@@ -65,7 +64,7 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, ImportError> {
         .filter(|submission| submission.is_signed && !submission.is_runoff)
         .filter_map(|submission| Some(&submission.parsed.as_ref()?.0))
         .collect();
-    let no_match_error = || ImportError::Usage(msg!("with-detail", text = about, detail = msg!("no-matching-results")));
+    let no_match_error = || about_path(first, &msg!("no-matching-results"));
     let model = &representative(&signed, request).ok_or_else(no_match_error)?.record.election;
     let part = request.hierarchy.part.as_ref();
     let empty = Election {
@@ -87,7 +86,7 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, ImportError> {
         ..ElectionFormat::new(id, model.date, title)
     };
     let (mut text, mut files) = (ElectionText::parse(&manifest.to_toml())?, Vec::new());
-    add_results(&all, &mut CombinedElection::new(empty, [].into(), request), (&mut text, &mut files), request)?;
+    add_results(&all, &mut CombinedElection::new(empty, [].into(), request), &mut text, &mut files, request)?;
 
     let toml = text.to_string();
     let count = request.digests.load(&toml, &files, &request.options);
@@ -136,17 +135,17 @@ fn edition(signed: &[&PartResult], request: &Request) -> Result<Option<&'static 
     }
     let used: BTreeSet<&str> = signed.iter().map(|result| result.record.edition.name.as_str()).collect();
     if used.len() > 1 {
-        return Err(ImportError::Usage(msg!("parts-differ-law")));
+        return Err(msg!("parts-differ-law").into());
     }
     Ok(used.first().and_then(|name| Edition::named(name)))
 }
 
 /// Returns the quorum set by the request, or else the one set by the parts.
 fn quorum(signed: &[&PartResult], request: &Request) -> Result<Option<Threshold>, ImportError> {
-    let mut stated: Vec<Threshold> = signed.iter().filter_map(|result| result.record.election.quorum()).collect();
+    let mut stated: Vec<_> = signed.iter().filter_map(|result| result.record.election.quorum()).collect();
     stated.dedup();
     if stated.len() > 1 && request.quorum.is_none() {
-        return Err(ImportError::Usage(msg!("parts-differ-quorum")));
+        return Err(msg!("parts-differ-quorum").into());
     }
     Ok(request.quorum.or(stated.first().copied()))
 }
@@ -155,7 +154,8 @@ fn quorum(signed: &[&PartResult], request: &Request) -> Result<Option<Threshold>
 fn add_results(
     all: &[Submission],
     combined: &mut CombinedElection,
-    (text, files): (&mut ElectionText, &mut Vec<(InputPath, String)>),
+    text: &mut ElectionText,
+    files: &mut Vec<(InputPath, String)>,
     request: &Request,
 ) -> Result<(), ImportError> {
     options::reject_ignored(request)?;
@@ -219,12 +219,10 @@ impl Editor<'_> {
         if !self.plan.is_stored {
             return Ok(());
         }
-        let (folders, paths): (Vec<InputPath>, Vec<InputPath>) =
-            request.paths.iter().cloned().partition(is_election_folder);
+        let (folders, paths): (Vec<_>, Vec<_>) = request.paths.iter().cloned().partition(is_election_folder);
         let commissions = commissions::stored(&self.plan.toml);
         let Some(folder) = folders.first().filter(|_| !commissions.is_empty()) else {
-            let reason = msg!("no-lower-commissions");
-            return paths.iter().all(|path| results_in(path).is_empty()).ok_or(reason.into());
+            return paths.iter().all(|path| results_in(path).is_empty()).ok_or(msg!("no-lower-commissions").into());
         };
         let mut all = submissions::read_all(&paths, request, &commissions)?;
         if all.is_empty() {
@@ -240,13 +238,12 @@ impl Editor<'_> {
         let text = self.text_mut()?;
         text.tables("below").retain(|table| {
             let earlier = get_str(table, "result").and_then(|place| submissions::open(&folder.join(place)).ok()?);
-            earlier
-                .filter(|earlier| keep_stored(earlier, &mut all))
-                .inspect(|earlier| combined.remember_question(earlier))
-                .is_some()
+            let Some(earlier) = earlier.filter(|earlier| keep_stored(earlier, &mut all)) else { return false };
+            combined.remember_question(&earlier);
+            true
         });
         submissions::drop_superseded(&mut all);
-        add_results(&all, &mut combined, (text, &mut files), request)?;
+        add_results(&all, &mut combined, text, &mut files, request)?;
         self.plan.files = files;
         Ok(self.count_corrected()?)
     }

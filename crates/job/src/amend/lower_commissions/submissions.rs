@@ -17,6 +17,7 @@ use saylau_sources::input::InputPath;
 use super::combined::respell;
 use crate::lower_results::{PartResult, ResultFiles};
 use crate::names::{names_match, quoted_names};
+use crate::paths::about_path;
 use crate::request::{Request, ask, other_spelling_answer};
 use crate::signed_results::{entries, is_result, results_in};
 
@@ -43,8 +44,7 @@ pub(super) fn read_all<'c>(
         for path in paths {
             let results = results_in(path);
             if results.is_empty() {
-                let reason = msg!("not-lower-result");
-                return Err(msg!("with-detail", text = path.display(), detail = reason).into());
+                return Err(about_path(path, &msg!("not-lower-result")).into());
             }
             found.extend(results.into_iter().map(|result| (result, is_runoff)));
         }
@@ -101,19 +101,20 @@ impl<'c> Submission<'c> {
         same: &[(String, String)],
     ) -> Result<Self, ImportError> {
         let Some(received) = open(&path)? else { return Ok(Self { path, is_runoff, parsed: None, is_signed: false }) };
-        let about = path.display().to_string();
-        let Some(part) = received.part() else {
-            let reason = msg!("result-not-part");
-            return Err(msg!("with-detail", text = about, detail = reason).into());
-        };
+        let part = received.part().ok_or_else(|| about_path(&path, &msg!("result-not-part")))?;
         let name = respell(part, same);
         let exact = commissions.iter().find(|commission| commission.part.as_str() == name);
         let Some(commission) =
             exact.or_else(|| commissions.iter().find(|commission| names_match(commission.part.as_str(), name)))
         else {
-            let known = quoted_names(commissions.iter().map(|commission| commission.part.as_str()));
+            let known = quoted_names(commissions.iter().map(|commission| &commission.part));
             let answers = [other_spelling_answer(part), Answer::advice(msg!("hint-omit-unknown-result"))];
-            return Err(ask(Check::ChoiceUnknown, about, msg!("ask-lower-commission", part, known), answers));
+            return Err(ask(
+                Check::ChoiceUnknown,
+                path.display().to_string(),
+                msg!("ask-lower-commission", part, known),
+                answers,
+            ));
         };
         Ok(Self {
             path,
@@ -151,7 +152,7 @@ fn check_latest(all: &[Submission]) -> Result<(), ImportError> {
             if let Some((earlier, (_, commission))) = replaced {
                 let later = earlier.with_file_name(path.file_name().unwrap_or_default());
                 let reason = msg!("part-replaced", part = commission.part, path = later.display());
-                return Err(msg!("with-detail", text = earlier.display(), detail = reason).into());
+                return Err(about_path(earlier, &reason).into());
             }
         }
     }

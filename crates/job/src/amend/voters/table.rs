@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_i18n::message::msg;
 use saylau_ingest::checks::Check;
-use saylau_ingest::import::{Answer, ImportError, Question, Role, words};
+use saylau_ingest::import::{ImportError, Role, words};
 use saylau_sources::alike::fold;
 use saylau_sources::error::Error;
 use saylau_tally::count::{Account, ContestCount, StationCount};
@@ -13,6 +13,7 @@ use saylau_tally::text::Id;
 use toml_edit::{Array, InlineTable, Table, Value, value};
 
 use crate::amend::text::{column_position, number, serialized, sparse_table};
+use crate::contests::all_papers;
 use crate::names::{area_key, quoted_names};
 use crate::request::Request;
 use crate::side_tables::{SideTable, roll};
@@ -67,7 +68,7 @@ impl VoterTable {
                 || source.is_row_number(*index)
                 || names.count() + 1 >= source.rows.len().max(2)
         };
-        let (headed, others): (Vec<usize>, Vec<usize>) = source
+        let (headed, others): (Vec<usize>, _) = source
             .columns()
             .filter(|index| is_figures(index) && ![roll, presence].contains(&Some(*index)))
             .partition(|index| words::has(source.header(*index), "electorate-header"));
@@ -75,21 +76,19 @@ impl VoterTable {
         let column = match (roll, &if headed.is_empty() { others } else { headed }[..]) {
             (Some(_), _) => source.columns().end - 1,
             (None, [only]) => *only,
-            _ => {
-                return Err(source.error(msg!("voters-column-ambiguous"), msg!("hint-voters-header")));
-            }
+            _ => return Err(source.error(msg!("voters-column-ambiguous"), msg!("hint-voters-header"))),
         };
         let (present, has_header) = (presence.filter(|_| is_sitting), words::figure(source.header(column)).is_none());
         let table = Self { source, column, present, roll, has_header };
         let lacks_figure =
             |row: &&Vec<String>| present.iter().chain([&column]).any(|index| words::figure(&row[*index]).is_none());
-        let invalid_row = table.rows().find(lacks_figure).cloned();
-        match invalid_row {
-            Some(row) => {
-                Err(table.source.error(msg!("voters-cell-invalid", row = quoted_names(&row)), msg!("hint-digits-only")))
-            }
-            None => table.check_totals().map(|()| table),
+        if let Some(row) = table.rows().find(lacks_figure) {
+            return Err(table
+                .source
+                .error(msg!("voters-cell-invalid", row = quoted_names(row)), msg!("hint-digits-only")));
         }
+        table.check_totals()?;
+        Ok(table)
     }
 
     /// Returns an error if a total row matches neither the sum of all rows nor the sum of the rows between it and
@@ -109,8 +108,7 @@ impl VoterTable {
             .iter()
             .find(|(total, above, _)| *total != all && bounds().all(|bound| bound.abs_diff(*above) != *total));
         mismatch.filter(|_| subtotals != all).map_or(Ok(()), |(total, _, line)| {
-            let reason = msg!("voters-total-mismatch", line, total, all);
-            Err(self.source.error(reason, msg!("hint-correct-file")))
+            Err(self.source.error(msg!("voters-total-mismatch", line, total, all), msg!("hint-correct-file")))
         })
     }
 
@@ -170,13 +168,13 @@ impl VoterTable {
             return None;
         }
         let names: BTreeSet<&str> = stations.iter().map(|station| station.station.as_str()).collect();
-        let parts = names.iter().map(|name| name.split('/').count()).max()?;
+        let depth = |name: &str| name.split('/').count();
+        let parts = names.iter().map(|name| depth(name)).max()?;
         let part = |index: usize| {
             let level = if index == 0 { Role::Station } else { Role::Place };
             self.column_of(&names.iter().filter_map(|name| name.rsplit('/').nth(index)).collect(), level)
         };
         // The stations of one vote may be named with their constituency, and those of the other without it.
-        let depth = |name: &str| name.split('/').count();
         let last_segments = stations.iter().map(|station| (depth(station.station.as_str()), name_suffix(station, 1)));
         let is_last_unique = last_segments.collect::<BTreeSet<_>>().len() == names.len();
         let is_mixed = names.iter().any(|name| depth(name) < parts);
@@ -194,14 +192,11 @@ impl VoterTable {
         contests: &[Contest],
         area: Option<usize>,
     ) -> bool {
-        let (listed, names) = (
-            self.sums_by(columns),
-            stations.map(|station| (station.station.as_str(), name_suffix(station, columns.len()))),
-        );
-        let names: BTreeSet<(&str, &str)> = names.collect();
+        let listed = self.sums_by(columns);
+        let names: BTreeSet<_> =
+            stations.map(|station| (station.station.as_str(), name_suffix(station, columns.len()))).collect();
         let is_spelt = |(name, part): &(&str, &str)| listed.get(&area_key(part)).is_none_or(|(spelt, _)| spelt == name);
-        let areas: BTreeSet<&str> =
-            contests.iter().flat_map(|contest| &contest.constituencies).map(|paper| paper.id.as_str()).collect();
+        let areas: BTreeSet<&str> = all_papers(contests).map(|paper| paper.id.as_str()).collect();
         let is_placed = match area {
             Some(index) => self.rows().all(|row| areas.contains(row[index].as_str())),
             None => areas == BTreeSet::from([Id::nation().as_str()]) || listed.len() == names.len(),
@@ -236,7 +231,7 @@ impl VoterTable {
             !names.is_empty() && !seen.insert(names.iter().map(|index| area_key(&row[*index])).collect::<Vec<_>>())
         }) {
             Some(row) => Err(self.source.error(
-                msg!("voters-row-duplicate", names = quoted_names(names.iter().map(|index| row[*index].as_str()))),
+                msg!("voters-row-duplicate", names = quoted_names(names.iter().map(|index| &row[*index]))),
                 msg!("hint-remove-one"),
             )),
             None => Ok(()),
@@ -276,12 +271,8 @@ impl VoterTable {
                 && self.rows().any(|row| words::figure(&row[index]) > Some(0))
             {
                 let text = msg!("ask-extra-voters-column", header);
-                let advice = Answer::advice(msg!("hint-merge-voters-column"));
-                let file = self.source.file();
-                request.ask_unless_confirmed(
-                    &format!("column={header}"),
-                    Question::new(Check::ColumnUnexplained, file, text, [advice]),
-                )?;
+                let (entry, hint) = (format!("column={header}"), msg!("hint-merge-voters-column"));
+                request.require_confirmation(&entry, Check::ColumnUnexplained, &self.source.file(), text, hint)?;
             }
         }
         self.source.check_unused(&used, request)
@@ -302,7 +293,7 @@ impl VoterTable {
         let marks: InlineTable = marks.into_iter().filter_map(|(key, mark)| Some((key, mark?.to_string()))).collect();
         let delimiter =
             if dialect.delimiter == b'\t' { "tab".to_owned() } else { char::from(dialect.delimiter).to_string() };
-        let keys = [
+        sparse_table([
             ("file", Some(value(file))),
             ("encoding", dialect.encoding.as_ref().and_then(serialized)),
             ("sheet", dialect.sheet.as_deref().map(value)),
@@ -311,7 +302,6 @@ impl VoterTable {
             ("header_rows", (!self.has_header).then(|| number(0))),
             ("skip", (!skip.is_empty()).then(|| value(skip))),
             ("numbers", (!marks.is_empty()).then(|| value(marks))),
-        ];
-        sparse_table(keys)
+        ])
     }
 }
