@@ -7,11 +7,11 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use csv::StringRecord;
 use jiff::civil::Date;
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_ingest::{load, load_files};
-use saylau_job::lapse_warning;
-use saylau_job::snapshot_folder;
+use saylau_job::{lapse_warning, snapshot_folder};
 use saylau_record::put_files::put_files;
 use saylau_sources::folder::Folder;
 use saylau_tally::count::{Account, ContestCount};
@@ -22,6 +22,7 @@ use saylau_tally::replacement::EarlierResults;
 use saylau_tally::text::{Id, Language, Text};
 
 use crate::night::{Definition, ElectionNight, Figures, SheetId, Station, Status};
+use crate::pages::figure;
 
 /// The name of the manifest.
 const ELECTION: &str = "election.toml";
@@ -97,9 +98,7 @@ pub fn read(folder: &Path) -> Result<Definition, FolderError> {
     }
     let mut accounts = BTreeMap::new();
     for contest in &loaded.election.contests {
-        let path = folder.join(protocols(&contest.id));
-        let mut table = csv::Reader::from_path(&path).map_err(|error| read_error(&path, error))?;
-        let header = table.headers().map_err(|error| read_error(&path, error))?;
+        let (header, _) = read_table(&folder.join(protocols(&contest.id)))?;
         accounts.insert(contest.id.clone(), header.iter().filter_map(Account::from_name).collect());
     }
     let stations = stations(&folder.join("stations.csv"), &loaded.election)?;
@@ -108,11 +107,10 @@ pub fn read(folder: &Path) -> Result<Definition, FolderError> {
 
 /// Reads the register. It was validated on loading, but the loader drops the station names.
 fn stations(path: &Path, election: &Election) -> Result<Vec<Station>, FolderError> {
-    let mut table = csv::Reader::from_path(path).map_err(|error| read_error(path, error))?;
-    let header = table.headers().map_err(|error| read_error(path, error))?.clone();
+    let (header, records) = read_table(path)?;
     let mut stations = Vec::new();
-    for row in table.records() {
-        let row = row.map_err(|error| read_error(path, error))?;
+    for row in records {
+        let row = row?;
         let cell = |name: &str| row.get(header.iter().position(|header| header == name)?).map(str::trim);
         let Some(id) = cell("station").and_then(|id| Id::new(id).ok()) else {
             return Err(FolderError::Unsupported(msg!("desk-station-column-missing")));
@@ -133,8 +131,15 @@ pub fn station(election: &Election, id: Id, name: &str, voters: &str, constituen
     Station { id, name: name.to_owned(), on_list: voters.parse().ok(), constituencies: constituencies.collect() }
 }
 
-fn read_error(path: &Path, error: csv::Error) -> FolderError {
-    FolderError::Read { path: path.to_owned(), source: error.into() }
+/// Opens a CSV file, and returns its header and its rows.
+fn read_table(
+    path: &Path,
+) -> Result<(StringRecord, impl Iterator<Item = Result<StringRecord, FolderError>> + use<>), FolderError> {
+    let owned = path.to_owned();
+    let read_error = move |error: csv::Error| FolderError::Read { path: owned.clone(), source: error.into() };
+    let mut table = csv::Reader::from_path(path).map_err(&read_error)?;
+    let header = table.headers().map_err(&read_error)?.clone();
+    Ok((header, table.into_records().map(move |row| row.map_err(&read_error))))
 }
 
 /// Returns the file name of a contest's table of protocols.
@@ -194,12 +199,11 @@ fn standing(folder: &Path, toml: &str, night: &ElectionNight) -> Option<Vec<Reco
 
 /// Returns the register with the added stations and without the removed ones. Keeps all other cells.
 fn register(path: &Path, definition: &Definition, night: &ElectionNight) -> Result<String, FolderError> {
-    let mut table = csv::Reader::from_path(path).map_err(|error| read_error(path, error))?;
-    let header = table.headers().map_err(|error| read_error(path, error))?.clone();
+    let (header, records) = read_table(path)?;
     let at = header.iter().position(|name| name == "station").unwrap_or(0);
     let mut rows: Vec<Vec<String>> = Vec::new();
-    for row in table.records() {
-        let row = row.map_err(|error| read_error(path, error))?;
+    for row in records {
+        let row = row?;
         if !night.removed_stations().iter().any(|id| row.get(at).map(str::trim) == Some(id.as_str())) {
             rows.push(row.iter().map(str::to_owned).collect());
         }
@@ -208,18 +212,17 @@ fn register(path: &Path, definition: &Definition, night: &ElectionNight) -> Resu
         if rows.iter().any(|row| row[at].trim() == station.id.as_str()) {
             continue;
         }
-        let own = station.constituencies.values().find(|constituency| **constituency != Id::nation());
         let cell = |name: &str| match name {
             "station" => station.id.to_string(),
             "name" => station.name.clone(),
-            "voters" => station.on_list.map_or_default(|voters| voters.to_string()),
-            "constituency" => own.map_or_default(ToString::to_string),
+            "voters" => figure(station.on_list),
+            "constituency" => station.local_constituency().map_or_default(Id::to_string),
             "lists" => Id::nation().to_string(),
             _ => String::new(),
         };
         rows.push(header.iter().map(cell).collect());
     }
-    Ok(csv_text(header.iter().collect(), rows.into_iter()))
+    Ok(csv_text(&Vec::from_iter(&header), rows))
 }
 
 /// Returns a contest's counted protocols as CSV, one row per station, without typists or times.
@@ -238,7 +241,7 @@ fn table(contest: &Contest, definition: &Definition, night: &ElectionNight) -> S
         let figures = columns.iter().map(|line| figures.get(*line).map_or_default(ToString::to_string));
         [sheet.station.to_string()].into_iter().chain(figures).collect::<Vec<_>>()
     };
-    csv_text([&["station"], columns.as_slice()].concat(), rows.map(row))
+    csv_text(&[&["station"], columns.as_slice()].concat(), rows.map(row))
 }
 
 /// Returns the confirmed corrections as CSV, in order.
@@ -250,7 +253,6 @@ fn corrections(definition: &Definition, night: &ElectionNight) -> String {
     });
     let rows = confirmed.map(|(correction, by, date)| {
         let SheetId { station, contest } = &correction.sheet;
-        let figure = |figure: Option<u64>| figure.map_or_default(|figure| figure.to_string());
         let constituency = definition.station(station).and_then(|station| station.constituencies.get(contest));
         vec![
             date.to_string(),
@@ -264,7 +266,7 @@ fn corrections(definition: &Definition, night: &ElectionNight) -> String {
             constituency.map_or_default(ToString::to_string),
         ]
     });
-    csv_text(header.to_vec(), rows)
+    csv_text(&header, rows)
 }
 
 /// Returns `toml` with the replaced result at the top, and the acceptances and decisions in the desk's part. A decision
@@ -329,18 +331,20 @@ fn updated_manifest(
     text
 }
 
-fn csv_text(header: Vec<&str>, rows: impl Iterator<Item = Vec<String>>) -> String {
+fn csv_text(header: &[&str], rows: impl IntoIterator<Item = Vec<String>>) -> String {
     let mut writer = csv::Writer::from_writer(Vec::new());
     // Writing to memory cannot fail, and every row is as long as the header.
     let _ = writer.write_record(header);
-    rows.for_each(|row| drop(writer.write_record(row)));
+    for row in rows {
+        let _ = writer.write_record(row);
+    }
     String::from_utf8(writer.into_inner().unwrap_or_default()).unwrap_or_default()
 }
 
 #[cfg(test)]
 mod tests {
     use jiff::civil::date;
-    use saylau_job::{ElectionSetup, NewContest, NewOption, NewStation};
+    use saylau_job::{ElectionSetup, NewContest, NewOption, NewStation, Signatories};
     use saylau_tally::Kind;
     use saylau_testing::Like;
 
@@ -368,8 +372,9 @@ mod tests {
             commission: Vec::new(),
         };
         let folder = tempfile::tempdir().unwrap();
-        let definition = load_from_texts(&setup.files()).unwrap();
-        put(folder.path(), &setup.files()).unwrap();
+        let files = |setup: &ElectionSetup| setup.files_signed_by(&Signatories::default());
+        let definition = load_from_texts(&files(&setup)).unwrap();
+        put(folder.path(), &files(&setup)).unwrap();
         assert_eq!(read(folder.path()).unwrap(), definition);
         let second = &definition.stations[1];
         assert_eq!((second.name.as_str(), second.on_list), ("School, 002", Some(120)));
@@ -379,11 +384,7 @@ mod tests {
         assert_eq!(definition.sheets().count(), 4);
 
         let invalid = ElectionSetup { stations: vec![station("001", "3")], ..setup };
-        assert!(
-            load_from_texts(&invalid.files())
-                .unwrap_err()
-                .to_string()
-                .contains_like("@constituency-not-in-contest(name=3)")
-        );
+        let error = load_from_texts(&files(&invalid)).unwrap_err().to_string();
+        assert!(error.contains_like("@constituency-not-in-contest(name=3)"), "{error}");
     }
 }

@@ -90,7 +90,7 @@ pub struct Fields(pub Vec<(String, String)>);
 impl Fields {
     /// Returns `true` if there is a field with this name, even an empty one.
     pub fn has(&self, name: &str) -> bool {
-        self.0.iter().any(|(known, _)| known == name)
+        self.all(name).next().is_some()
     }
 
     /// Returns the value of the first field with this name, or an empty string.
@@ -151,7 +151,7 @@ pub struct PersonRow {
 }
 
 impl PersonRow {
-    /// A person, for display.
+    /// Formats a person in the language of `words`.
     pub fn new(person: &Person, words: &Words) -> Self {
         Self { id: person.id.clone(), name: person.name.clone(), role: words.role(person.role) }
     }
@@ -172,12 +172,12 @@ pub struct Row {
 }
 
 impl Row {
-    fn new(sheet: &SheetId, night: &ElectionNight, words: &Words, note: impl Into<String>) -> Self {
+    fn new(sheet: &SheetId, night: &ElectionNight, words: &Words, note: String) -> Self {
         Self {
             station: sheet.station.clone(),
             contest: title_if_several(night, &sheet.contest, words),
             query: query(sheet),
-            note: note.into(),
+            note,
             again: false,
         }
     }
@@ -210,8 +210,16 @@ pub(crate) fn percent_encode(text: &str) -> String {
 }
 
 /// Formats a figure for a form. An unreported figure is empty.
-fn figure(figure: Option<u64>) -> String {
+pub(crate) fn figure(figure: Option<u64>) -> String {
     figure.map_or_default(|figure| figure.to_string())
+}
+
+/// Describes a sheet's station by its address and its number of voters, followed by `state`.
+fn station_note(night: &ElectionNight, sheet: &SheetId, state: Option<String>, words: &Words) -> String {
+    let station = station(night, &sheet.station);
+    let place = station.map(|station| station.name.clone()).filter(|place| !place.is_empty());
+    let voters = station.and_then(|station| words.voters(station));
+    place.into_iter().chain(voters).chain(state).collect::<Vec<_>>().join(" · ")
 }
 
 /// Looks up a station.

@@ -9,7 +9,7 @@ use saylau_tally::election::Election;
 use saylau_tally::finding::Finding;
 use saylau_tally::text::{Id, Language};
 
-use crate::night::{Anomaly, ElectionNight, Error, Form, Role, SheetId, State};
+use crate::night::{Anomaly, ElectionNight, Error, Form, Role, SheetId, State, Station};
 
 /// The messages of one language.
 pub struct Words(saylau_i18n::Words);
@@ -109,24 +109,27 @@ impl Words {
         ids.into_iter().map(|id| tr!(self, "desk-station-number", station = id.as_str())).collect::<Vec<_>>().join(", ")
     }
 
+    /// Formats a station's number of registered voters, if it is known.
+    pub fn voters(&self, station: &Station) -> Option<String> {
+        station.on_list.map(|voters| tr!(self, "desk-voters", voters))
+    }
+
     /// Describes the state of a sheet.
     pub fn status(&self, night: &ElectionNight, sheet: &SheetId) -> String {
         self.retype_notice(night, sheet).unwrap_or_else(|| self.state(night.state(sheet)))
     }
 
-    /// Translates findings, using the same words as the documents.
-    pub fn findings(&self, findings: &[Finding], election: &Election) -> Vec<String> {
-        let messages = finding_messages(findings, &[], Some(election), self.language());
-        messages.into_iter().map(|message| message.message).collect()
+    /// Translates a finding, using the same words as the documents.
+    pub fn finding(&self, finding: &Finding, election: &Election) -> String {
+        let messages = finding_messages(std::slice::from_ref(finding), &[], Some(election), self.language());
+        messages.into_iter().map(|message| message.message).collect::<Vec<_>>().join(" ")
     }
 
     /// Describes each anomaly in one sentence.
     pub fn anomalies(&self, anomalies: &[Anomaly], night: &ElectionNight) -> Vec<String> {
         let Some(definition) = night.definition() else { return Vec::new() };
         let text = anomalies.iter().map(|anomaly| match anomaly {
-            Anomaly::Contradiction(finding) => {
-                self.findings(std::slice::from_ref(finding), &definition.election).join(" ")
-            }
+            Anomaly::Contradiction(finding) => self.finding(finding, &definition.election),
             Anomaly::NoFigure(account) => tr!(self, "desk-error-missing-figure", line = self.account(*account)),
             Anomaly::VotersDiffer { listed, registered } => tr!(self, "desk-anomaly-voters-differ", listed, registered),
             Anomaly::MoreBallots { ballots, registered } => tr!(self, "desk-anomaly-more-ballots", ballots, registered),

@@ -6,8 +6,7 @@ use saylau_record::record::{Record, record_at};
 use saylau_record::result_file::result_file;
 use saylau_record::{digest, replaced, results_csv};
 use saylau_tally::count::ContestCount;
-use saylau_tally::replacement::EarlierResults;
-use saylau_tally::replacement::{Comparison, NewProtocol};
+use saylau_tally::replacement::{Comparison, EarlierResults, NewProtocol};
 
 use crate::night::{Definition, ElectionNight, SheetId};
 

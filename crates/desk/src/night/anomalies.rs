@@ -6,7 +6,7 @@ use saylau_tally::count::Account;
 use saylau_tally::finding::{Finding, Severity};
 use saylau_tally::text::Id;
 
-use super::definition::{Definition, Figures, Form, SheetId, Station};
+use super::definition::{Figures, Form, SheetId, Station};
 use super::event::Correction;
 use super::{ElectionNight, Sheet};
 
@@ -55,7 +55,7 @@ const MANY_INVALID: (u64, u64) = (3, 5);
 const MIN_DUPLICATE_VOTES: u64 = 20;
 
 /// The stations, indexed by contest and figures.
-pub(super) struct FigureIndex<'a>(BTreeMap<(Id, Vec<Option<u64>>), Vec<&'a Id>>);
+type FigureIndex<'a> = BTreeMap<(Id, Vec<Option<u64>>), Vec<&'a Id>>;
 
 impl Anomaly {
     /// Returns `true` if it prevents certification.
@@ -67,10 +67,10 @@ impl Anomaly {
 impl ElectionNight {
     /// Returns the anomalies in a sheet's figures. Ignores empty lines unless `is_complete` is `true`.
     pub fn anomalies(&self, sheet: &SheetId, figures: &Figures, is_complete: bool) -> Vec<Anomaly> {
-        let papers = if is_complete { self.papers() } else { FigureIndex(BTreeMap::new()) };
+        let papers = if is_complete { self.papers() } else { FigureIndex::new() };
         let Some(definition) = &self.definition else { return Vec::new() };
         match (definition.station(&sheet.station), definition.form(sheet)) {
-            (Some(station), Some(form)) => find_anomalies(&papers, (sheet, station, form), figures, is_complete),
+            (Some(station), Some(form)) => find_anomalies(&papers, sheet, station, form, figures, is_complete),
             _ => Vec::new(),
         }
     }
@@ -88,7 +88,7 @@ impl ElectionNight {
     pub fn anomalous(&self) -> Vec<(SheetId, Vec<Anomaly>)> {
         let papers = self.papers();
         let anomalous = |(sheet, station, form): (SheetId, &Station, Form)| {
-            let mut anomalies = find_anomalies(&papers, (&sheet, station, form), &self.figures(&sheet)?, true);
+            let mut anomalies = find_anomalies(&papers, &sheet, station, form, &self.figures(&sheet)?, true);
             anomalies.retain(|anomaly| match anomaly {
                 Anomaly::Contradiction(finding) => {
                     !self.accepts(&finding.clone().about(&sheet.contest).station(&sheet.station))
@@ -97,27 +97,27 @@ impl ElectionNight {
             });
             (!anomalies.is_empty()).then_some((sheet, anomalies))
         };
-        self.definition.iter().flat_map(Definition::forms).filter_map(anomalous).collect()
+        self.forms().filter_map(anomalous).collect()
     }
 
     /// Indexes the figures entered so far from the current papers.
     fn papers(&self) -> FigureIndex<'_> {
-        let mut papers = BTreeMap::new();
-        let Some(definition) = &self.definition else { return FigureIndex(papers) };
-        for (id, station, form) in definition.forms() {
+        let mut papers = FigureIndex::new();
+        for (id, station, form) in self.forms() {
             for figures in self.sheets.get(&id).map_or_default(entered_figures) {
-                let stations: &mut Vec<&Id> = papers.entry((id.contest.clone(), in_order(form, &figures))).or_default();
-                stations.push(&station.id);
+                papers.entry((id.contest.clone(), in_order(form, &figures))).or_default().push(&station.id);
             }
         }
-        FigureIndex(papers)
+        papers
     }
 }
 
 /// Finds the anomalies in `figures`, including duplicates of the figures in `papers`.
 fn find_anomalies(
     papers: &FigureIndex,
-    (sheet, station, form): (&SheetId, &Station, Form),
+    sheet: &SheetId,
+    station: &Station,
+    form: Form,
     figures: &Figures,
     is_complete: bool,
 ) -> Vec<Anomaly> {
@@ -147,7 +147,7 @@ fn find_anomalies(
         anomalies.push(Anomaly::NoBallots);
     }
     if votes >= MIN_DUPLICATE_VOTES {
-        let same = papers.0.get(&(sheet.contest.clone(), in_order(form, figures)));
+        let same = papers.get(&(sheet.contest.clone(), in_order(form, figures)));
         let other = same.and_then(|stations| stations.iter().find(|station| ***station != sheet.station));
         anomalies.extend(other.map(|station| Anomaly::Duplicate((*station).clone())));
     }

@@ -20,13 +20,8 @@ impl ElectionNight {
     /// Validates an action and returns its event. Does not change the state.
     pub fn decide(&self, by: &Id, at: DateTime, action: Action) -> Result<Event, Error> {
         let action = match (action, &self.definition) {
-            (Action::SetUp { people, definition }, None) => {
-                check_people(by, &people)?;
-                Action::SetUp { people, definition }
-            }
-            (Action::SetUp { people, definition }, Some(_)) => {
-                let is_chair = self.person(by).is_some_and(|person| person.role == Role::Chair);
-                if self.has_papers() || !is_chair {
+            (Action::SetUp { people, definition }, current) => {
+                if current.is_some() && (self.has_papers() || !self.is_chair(by)) {
                     return Err(Error::AlreadySetUp);
                 }
                 check_people(by, &people)?;
@@ -43,7 +38,7 @@ impl ElectionNight {
             }
         };
         let event = Event { at, by: by.clone(), action };
-        if self.decision_of(&event).is_some_and(|decision| self.is_settled(&decision)) {
+        if self.recorded_decision(&event).is_some_and(|decision| self.is_settled(&decision)) {
             return Err(Error::AlreadyDecided);
         }
         Ok(event)
@@ -84,9 +79,8 @@ impl ElectionNight {
             Action::Receive { station, contests, reason } => self.check_receive(station, contests, reason)?,
             Action::SendBack { sheet, reason } => {
                 require_reason(reason)?;
-                match self.sheet(sheet)?.state() {
-                    State::Awaited | State::SentBack => return Err(Error::NotReceived),
-                    State::Arrived | State::TypedOnce | State::Differs | State::Counted => {}
+                if self.sheet(sheet)?.state().awaits_paper() {
+                    return Err(Error::NotReceived);
                 }
             }
             Action::AcceptMissing { sheets, reason } => {
@@ -100,19 +94,16 @@ impl ElectionNight {
                 if !self.added_stations.contains(station) {
                     return Err(Error::UnknownSheet);
                 }
-                let mut sheets = self.sheets.iter().filter(|(sheet, _)| sheet.station == *station);
-                if sheets.any(|(_, sheet)| !sheet.papers.is_empty()) {
+                if self.has_papers_from(station) {
                     return Err(Error::AlreadyReceived);
                 }
             }
             Action::Accept { sheet, code, reason } => {
                 require_reason(reason)?;
                 self.check_no_entry_awaited(sheet)?;
-                let about = |id: &Option<Id>, this: &Id| id.as_ref() == Some(this);
                 let exists = self.obstacles().iter().any(|finding| {
                     finding.code == *code
-                        && about(&finding.station, &sheet.station)
-                        && about(&finding.contest, &sheet.contest)
+                        && SheetId::from_finding(finding).as_ref() == Some(sheet)
                         && !self.accepts(finding)
                 });
                 if !exists {
@@ -190,10 +181,9 @@ impl ElectionNight {
 
     /// Checks that `reviewer` may confirm or reject a proposal. It takes two people, and one of them must be the chair.
     pub fn check_reviewer(&self, reviewer: &Person, proposal: &Proposal) -> Result<(), Error> {
-        let is_from_chair = self.person(&proposal.by).is_some_and(|person| person.role == Role::Chair);
         if reviewer.id == proposal.by {
             Err(Error::OwnCorrection)
-        } else if reviewer.role == Role::Chair || (reviewer.role == Role::Secretary && is_from_chair) {
+        } else if reviewer.role == Role::Chair || (reviewer.role == Role::Secretary && self.is_chair(&proposal.by)) {
             Ok(())
         } else {
             Err(Error::Forbidden)
@@ -209,8 +199,7 @@ impl ElectionNight {
             return Err(Error::NothingTicked);
         }
         for (at, contest) in contests.iter().enumerate() {
-            let sheet = self.sheet(&SheetId { station: station.clone(), contest: contest.clone() })?;
-            let is_expected = matches!(sheet.state(), State::Awaited | State::SentBack);
+            let is_expected = self.sheet(&SheetId::new(station, contest))?.state().awaits_paper();
             if (!is_expected && reason.trim().is_empty()) || contests[..at].contains(contest) {
                 return Err(Error::AlreadyReceived);
             }

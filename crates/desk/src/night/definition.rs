@@ -59,6 +59,25 @@ pub struct Form<'a> {
     votes_each: u64,
 }
 
+impl Station {
+    /// Returns the station's constituency, unless all its contests are nationwide.
+    pub fn local_constituency(&self) -> Option<&Id> {
+        self.constituencies.values().find(|id| **id != Id::nation())
+    }
+}
+
+impl SheetId {
+    /// Creates the ID of a station's protocol in a contest.
+    pub fn new(station: &Id, contest: &Id) -> Self {
+        Self { station: station.clone(), contest: contest.clone() }
+    }
+
+    /// Returns the sheet that a finding is about, if it names both a station and a contest.
+    pub fn from_finding(finding: &Finding) -> Option<Self> {
+        Some(Self::new(finding.station.as_ref()?, finding.contest.as_ref()?))
+    }
+}
+
 impl Definition {
     /// Returns the station with this number.
     pub fn station(&self, id: &Id) -> Option<&Station> {
@@ -67,10 +86,9 @@ impl Definition {
 
     /// Returns all expected sheets, in register order.
     pub fn sheets(&self) -> impl Iterator<Item = SheetId> {
-        self.stations.iter().flat_map(|station| {
-            let here = self.contests_at(station);
-            here.map(|contest| SheetId { station: station.id.clone(), contest: contest.id.clone() })
-        })
+        self.stations
+            .iter()
+            .flat_map(|station| self.contests_at(station).map(|contest| SheetId::new(&station.id, &contest.id)))
     }
 
     /// Returns the contests held at a station, in election order.
@@ -87,8 +105,7 @@ impl Definition {
     pub fn forms(&self) -> impl Iterator<Item = (SheetId, &Station, Form<'_>)> {
         self.stations.iter().flat_map(move |station| {
             self.contests_at(station).filter_map(move |contest| {
-                let sheet = SheetId { station: station.id.clone(), contest: contest.id.clone() };
-                Some((sheet, station, self.form_at(station, contest)?))
+                Some((SheetId::new(&station.id, &contest.id), station, self.form_at(station, contest)?))
             })
         })
     }

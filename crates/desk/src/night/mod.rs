@@ -107,6 +107,11 @@ impl ElectionNight {
         self.definition.as_ref()
     }
 
+    /// Returns all sheets with their stations and lines, in register order.
+    fn forms(&self) -> impl Iterator<Item = (SheetId, &Station, Form<'_>)> {
+        self.definition.iter().flat_map(Definition::forms)
+    }
+
     /// Returns the users of the desk.
     pub fn people(&self) -> &[Person] {
         &self.people
@@ -115,6 +120,11 @@ impl ElectionNight {
     /// Returns the person with this ID.
     pub fn person(&self, id: &Id) -> Option<&Person> {
         self.people.iter().find(|person| person.id == *id)
+    }
+
+    /// Returns `true` if this is the ID of a chair.
+    pub fn is_chair(&self, id: &Id) -> bool {
+        self.person(id).is_some_and(|person| person.role == Role::Chair)
     }
 
     /// Returns all sheets, sorted by station.
@@ -146,6 +156,11 @@ impl ElectionNight {
     /// Returns `true` if any paper has arrived. The setup is then fixed.
     pub fn has_papers(&self) -> bool {
         self.sheets.values().any(|sheet| !sheet.papers.is_empty())
+    }
+
+    /// Returns `true` if any paper of this station has arrived.
+    pub fn has_papers_from(&self, station: &Id) -> bool {
+        self.sheets.iter().any(|(id, sheet)| id.station == *station && !sheet.papers.is_empty())
     }
 
     /// Returns `true` if data entry is closed.
@@ -191,9 +206,8 @@ impl ElectionNight {
 
     /// Returns the blocking findings in register order: missing protocols, and figures that do not add up.
     pub fn obstacles(&self) -> Vec<Finding> {
-        let Some(definition) = &self.definition else { return Vec::new() };
         let mut obstacles = Vec::new();
-        for (sheet, _, form) in definition.forms() {
+        for (sheet, _, form) in self.forms() {
             let findings = match self.figures(&sheet) {
                 Some(figures) => form.contradictions(&figures),
                 None => vec![
@@ -261,13 +275,17 @@ impl ElectionNight {
             Action::AddPerson(person) => self.people.push(person.clone()),
             Action::Receive { station, contests, reason } => {
                 for contest in contests {
-                    let sheet = SheetId { station: station.clone(), contest: contest.clone() };
+                    let sheet = SheetId::new(station, contest);
                     self.reset_sheet(&sheet);
                     self.mark_changed(&sheet, reason);
                     if let Some(sheet) = self.sheets.get_mut(&sheet) {
-                        let (received, reason) = ((event.by.clone(), event.at.date()), reason.clone());
-                        let (entries, disputed) = (Vec::new(), Vec::new());
-                        sheet.papers.push(Paper { received, reason, entries, disputed, sent_back: None });
+                        sheet.papers.push(Paper {
+                            received: (event.by.clone(), event.at.date()),
+                            reason: reason.clone(),
+                            entries: Vec::new(),
+                            disputed: Vec::new(),
+                            sent_back: None,
+                        });
                     }
                 }
             }
@@ -286,8 +304,7 @@ impl ElectionNight {
             }
             Action::Accept { sheet, code, reason } => self.accept(event, sheet, code, reason),
             Action::AcceptFinding { code, contest, station, reason } => {
-                let accepted = self.acceptance(event, code, (contest.clone(), station.clone()), reason);
-                self.accepted_findings.push(accepted);
+                self.accepted_findings.push(self.acceptance(event, code, contest.as_ref(), station.as_ref(), reason));
             }
             Action::AcceptMissing { sheets, reason } => {
                 for sheet in sheets {
@@ -295,7 +312,7 @@ impl ElectionNight {
                 }
             }
             Action::Decide { .. } => {
-                if let Some(decision) = self.decision_of(event) {
+                if let Some(decision) = self.recorded_decision(event) {
                     self.decisions.retain(|other| !answer_same_question(other, &decision));
                     self.decisions.push(decision);
                 }
@@ -308,8 +325,12 @@ impl ElectionNight {
             }
             Action::Certify { record } => self.certify(record),
             Action::Correct(correction) => {
-                let (correction, by) = (correction.clone(), event.by.clone());
-                self.corrections.push(Proposal { correction, by, status: Status::Pending, is_certified: false });
+                self.corrections.push(Proposal {
+                    correction: correction.clone(),
+                    by: event.by.clone(),
+                    status: Status::Pending,
+                    is_certified: false,
+                });
             }
             Action::Withdraw(correction) => self.resolve(correction, &event.by, Status::Withdrawn),
             Action::Reject { correction, reason } => {
@@ -355,7 +376,7 @@ impl ElectionNight {
         }
     }
 
-    fn decision_of(&self, event: &Event) -> Option<RecordedDecision> {
+    fn recorded_decision(&self, event: &Event) -> Option<RecordedDecision> {
         let Action::Decide { contest, constituency, question, among, chosen, by, day, ruling } = &event.action else {
             return None;
         };
@@ -377,16 +398,21 @@ impl ElectionNight {
     }
 
     fn accept(&mut self, event: &Event, sheet: &SheetId, code: &str, reason: &str) {
-        let (contest, station) = (Some(sheet.contest.clone()), Some(sheet.station.clone()));
-        let accepted = self.acceptance(event, code, (contest, station), reason);
-        self.accepted.push(accepted);
+        self.accepted.push(self.acceptance(event, code, Some(&sheet.contest), Some(&sheet.station), reason));
     }
 
-    fn acceptance(&self, event: &Event, code: &str, about: (Option<Id>, Option<Id>), reason: &str) -> Acceptance {
+    fn acceptance(
+        &self,
+        event: &Event,
+        code: &str,
+        contest: Option<&Id>,
+        station: Option<&Id>,
+        reason: &str,
+    ) -> Acceptance {
         Acceptance {
             code: code.to_owned(),
-            contest: about.0,
-            station: about.1,
+            contest: contest.cloned(),
+            station: station.cloned(),
             author: Some(Text::same(self.name_of(&event.by))),
             date: Some(event.at.date()),
             reason: Text::same(reason),
@@ -417,12 +443,9 @@ impl ElectionNight {
         let Some(form) = self.definition.as_ref().and_then(|definition| definition.form(sheet)) else {
             return Vec::new();
         };
-        let differing = match self.sheets.get(sheet) {
-            Some(sheet) if sheet.state() == State::Differs => sheet.papers.last().map(Paper::differing),
-            _ => None,
-        };
-        let is_needed =
-            |line: &&str| differing.as_ref().is_none_or(|differing: &BTreeSet<String>| differing.contains(*line));
+        let disputed = self.sheets.get(sheet).filter(|sheet| sheet.state() == State::Differs);
+        let differing = disputed.and_then(|sheet| sheet.papers.last()).map(Paper::differing);
+        let is_needed = |line: &&str| differing.as_ref().is_none_or(|differing| differing.contains(*line));
         form.lines().filter(is_needed).map(str::to_owned).collect()
     }
 }

@@ -56,6 +56,11 @@ pub enum State {
 }
 
 impl State {
+    /// Returns `true` if the station has yet to deliver a paper, or a new one.
+    pub fn awaits_paper(self) -> bool {
+        matches!(self, Self::Awaited | Self::SentBack)
+    }
+
     /// Returns `true` if a paper has arrived but needs more entries to be counted.
     pub fn awaits_entry(self) -> bool {
         matches!(self, Self::Arrived | Self::TypedOnce | Self::Differs)

@@ -5,8 +5,8 @@ use std::cmp::Reverse;
 use askama::Template;
 use saylau_i18n::tr;
 
-use super::{Fields, Frame, Row, station};
-use crate::night::{ElectionNight, Person, Role, SheetId, State};
+use super::{Fields, Frame, Row, station, station_note};
+use crate::night::{Anomaly, ElectionNight, Person, Role, SheetId, State};
 
 /// The number of missing stations to list, largest first.
 const MAX_LISTED: usize = 20;
@@ -44,16 +44,11 @@ impl<'a> Board<'a> {
         let words = frame.words;
         let in_order: Vec<SheetId> = night.definition().iter().flat_map(|definition| definition.sheets()).collect();
         let state = |sheet: &SheetId| night.state(sheet);
-        let place = |sheet: &SheetId| station(night, &sheet.station).map(|station| station.name.clone());
         let described = |sheet: &SheetId, with_state: bool| {
-            let mut notes: Vec<String> = place(sheet).into_iter().filter(|place| !place.is_empty()).collect();
-            let voters = station(night, &sheet.station).and_then(|station| station.on_list);
-            notes.extend(voters.map(|voters| tr!(words, "desk-voters", voters)));
-            notes.extend(with_state.then(|| words.status(night, sheet)));
-            Row::new(sheet, night, words, notes.join(" · "))
+            let state = with_state.then(|| words.status(night, sheet));
+            Row::new(sheet, night, words, station_note(night, sheet, state, words))
         };
-        let mut missing: Vec<&SheetId> =
-            in_order.iter().filter(|sheet| matches!(state(sheet), State::Awaited | State::SentBack)).collect();
+        let mut missing: Vec<&SheetId> = in_order.iter().filter(|sheet| state(sheet).awaits_paper()).collect();
         missing.sort_by_key(|sheet| Reverse(station(night, &sheet.station).and_then(|station| station.on_list)));
         let awaited = missing.iter().take(MAX_LISTED).map(|sheet| described(sheet, state(sheet) == State::SentBack));
         let to_type = in_order.iter().filter(|sheet| night.can_type(&person.id, sheet));
@@ -65,15 +60,15 @@ impl<'a> Board<'a> {
         let (mut contradictions, mut unusual) = (Vec::new(), Vec::new());
         for (sheet, found) in if oversees { night.anomalous() } else { Vec::new() } {
             let text = words.anomalies(&found, night).join(" ");
-            let list =
-                if found.iter().any(crate::night::Anomaly::is_blocking) { &mut contradictions } else { &mut unusual };
+            let list = if found.iter().any(Anomaly::is_blocking) { &mut contradictions } else { &mut unusual };
             list.push(Row::new(&sheet, night, words, text));
         }
         let found = query.has("find").then(|| {
             let wanted = query.get("find").trim().to_lowercase();
             let matches = |sheet: &&SheetId| {
-                let number = sheet.station.as_str().to_lowercase();
-                number.contains(&wanted) || place(sheet).is_some_and(|place| place.to_lowercase().contains(&wanted))
+                let contains = |text: &str| text.to_lowercase().contains(&wanted);
+                contains(sheet.station.as_str())
+                    || station(night, &sheet.station).is_some_and(|station| contains(&station.name))
             };
             (wanted.clone(), in_order.iter().filter(matches).map(|sheet| described(sheet, true)).collect())
         });

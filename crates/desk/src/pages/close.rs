@@ -9,7 +9,7 @@ use saylau_tally::text::Id;
 use super::correct::ProposalView;
 use super::count::Count;
 use super::decision::DecisionForm;
-use super::{Fields, Frame, Row, query, station, title};
+use super::{Fields, Frame, Row, query, station_note, title};
 use crate::night::{Anomaly, ElectionNight, MISSING, SheetId, State};
 use crate::words::Words;
 
@@ -113,14 +113,8 @@ fn decided(
 ) -> Option<(String, Option<DecisionForm>)> {
     let RecordedDecision { contest, constituency, question, among, chosen, .. } = decision;
     let (election, language) = (&night.definition()?.election, words.language());
-    let form = DecisionForm::new(
-        election,
-        (contest, constituency),
-        *question,
-        among,
-        *question != QuestionKind::Reading,
-        words,
-    );
+    let form =
+        DecisionForm::new(election, contest, constituency, *question, among, *question != QuestionKind::Reading, words);
     let by =
         if decision.by == DecisionKind::Lot { tr!(words, "desk-decide-lot") } else { tr!(words, "desk-decide-ruling") };
     let author = decision.author.iter().map(|author| author.get(language).to_owned());
@@ -161,24 +155,21 @@ pub fn not_received(night: &ElectionNight) -> Vec<SheetId> {
 
 /// Returns the protocols that are not counted and that the commission has not decided to go without.
 fn uncounted(night: &ElectionNight) -> impl Iterator<Item = SheetId> {
-    let waits = night.obstacles().into_iter().filter(|finding| finding.code == MISSING && !night.accepts(finding));
-    waits.filter_map(|finding| Some(SheetId { station: finding.station?, contest: finding.contest? }))
+    let missing = night.obstacles().into_iter().filter(|finding| finding.code == MISSING && !night.accepts(finding));
+    missing.filter_map(|finding| SheetId::from_finding(&finding))
 }
 
 /// Lists the protocols that have not arrived. Those in the rejected form `typed` stay ticked.
 fn missing(night: &ElectionNight, typed: &Fields, words: &Words) -> Vec<Missing> {
     let sheets = not_received(night);
     let row = |sheet: &SheetId| {
-        let station = station(night, &sheet.station);
-        let voters = station.and_then(|station| station.on_list).map(|voters| tr!(words, "desk-voters", voters));
-        let place = station.map(|station| station.name.clone()).filter(|place| !place.is_empty());
         let is_sent_back = night.state(sheet) == State::SentBack;
         let state = is_sent_back.then(|| words.state(State::SentBack));
         let named = checkbox_value(sheet);
         let was_ticked = typed.contains("sheet", &named);
         Missing {
             contest: super::title_if_several(night, &sheet.contest, words),
-            note: place.into_iter().chain(voters).chain(state).collect::<Vec<_>>().join(" · "),
+            note: station_note(night, sheet, state, words),
             ticked: was_ticked || (sheets.len() == 1 && !is_sent_back),
             station: sheet.station.clone(),
             named,
@@ -193,7 +184,8 @@ impl<'a> Close<'a> {
         frame: Frame<'a>,
         night: &ElectionNight,
         warnings: Vec<WarningRow>,
-        (blockers, result): (Vec<Blocker>, Option<ResultSummary>),
+        blockers: Vec<Blocker>,
+        result: Option<ResultSummary>,
         typed: &'a Fields,
         next_id: impl Fn() -> String,
     ) -> Self {
@@ -204,13 +196,11 @@ impl<'a> Close<'a> {
         });
         let pending_corrections = night.corrections().iter().filter(|found| found.is_pending());
         let findings = night.obstacles();
-        let message = |finding| match night.definition() {
-            Some(definition) => words.findings(std::slice::from_ref(finding), &definition.election).join(" "),
-            None => String::new(),
-        };
+        let message =
+            |finding| night.definition().map_or_default(|definition| words.finding(finding, &definition.election));
         let obstacles = findings.iter().filter(|finding| finding.code != MISSING && !night.accepts(finding));
         let obstacles = obstacles.filter_map(|finding| {
-            let sheet = SheetId { station: finding.station.clone()?, contest: finding.contest.clone()? };
+            let sheet = SheetId::from_finding(finding)?;
             Some(Obstacle {
                 contest: title(night, &sheet.contest, words),
                 query: query(&sheet),

@@ -5,7 +5,7 @@ use saylau_i18n::tr;
 use saylau_tally::text::Id;
 
 use super::{Fields, Frame, figure, title};
-use crate::night::{Correction, ElectionNight, Person, Proposal, Role, SheetId, Status};
+use crate::night::{ElectionNight, Person, Proposal, SheetId, Status};
 use crate::words::Words;
 
 /// The list of corrections, and the form for a new one.
@@ -77,19 +77,20 @@ impl<'a> Correct<'a> {
         night: &ElectionNight,
         person: &Person,
         sheet: Option<&SheetId>,
-        (typed, warnings): (&'a Fields, (String, String)),
+        typed: &'a Fields,
+        warnings: (String, String),
         next_id: impl Fn() -> String,
     ) -> Self {
         let words = frame.words;
         let corrections = night.corrections().iter().map(|proposal| CorrectionRow {
             proposal: ProposalView::new(proposal, night, words),
             anomalies: if proposal.is_pending() {
-                new_anomalies(night, &proposal.correction, words)
+                words.anomalies(&night.correction_anomalies(&proposal.correction), night).join(" ")
             } else {
                 String::new()
             },
             status: match &proposal.status {
-                Status::Pending if night.person(&proposal.by).is_some_and(|by| by.role == Role::Chair) => {
+                Status::Pending if night.is_chair(&proposal.by) => {
                     tr!(words, "desk-to-confirm-secretary")
                 }
                 Status::Pending => tr!(words, "desk-to-confirm"),
@@ -106,7 +107,7 @@ impl<'a> Correct<'a> {
         Self {
             request_id: next_id(),
             corrections: corrections.collect(),
-            sheet: sheet.filter(|_| has_result).and_then(|sheet| CorrectionForm::new(night, sheet, &frame)),
+            sheet: sheet.filter(|_| has_result).and_then(|sheet| CorrectionForm::new(night, sheet, words)),
             has_result,
             contests: contests.map(|one| (one.id.clone(), one.title.get(words.language()).to_owned())).collect(),
             typed,
@@ -116,19 +117,13 @@ impl<'a> Correct<'a> {
     }
 }
 
-/// Returns the anomalies that a correction would introduce.
-fn new_anomalies(night: &ElectionNight, correction: &Correction, words: &Words) -> String {
-    let anomalies = night.correction_anomalies(correction);
-    words.anomalies(&anomalies, night).join(" ")
-}
-
 impl CorrectionForm {
-    fn new(night: &ElectionNight, sheet: &SheetId, frame: &Frame) -> Option<Self> {
+    fn new(night: &ElectionNight, sheet: &SheetId, words: &Words) -> Option<Self> {
         let (form, figures) = (night.definition()?.form(sheet)?, night.figures(sheet)?);
-        let lines = frame.words.lines(form).into_iter();
+        let lines = words.lines(form).into_iter();
         Some(Self {
             station: sheet.station.clone(),
-            contest: title(night, &sheet.contest, frame.words),
+            contest: title(night, &sheet.contest, words),
             contest_id: sheet.contest.clone(),
             lines: lines.map(|(line, name)| (line.to_owned(), name, figure(figures.get(line).copied()))).collect(),
         })

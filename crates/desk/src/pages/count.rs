@@ -92,7 +92,7 @@ impl Count {
 
 impl Standing {
     fn new(race: &Race, is_result: bool, audience: Audience, words: &Words) -> Self {
-        let all = race.counted.saturating_add(u64::try_from(race.missing.len()).unwrap_or(u64::MAX));
+        let all = race.counted.saturating_add(race.missing.len() as u64);
         let is_counted = race.counted > 0;
         let is_open = matches!(race.rest, Rest::CanChange(_) | Rest::Unknown);
         let outcome = match audience {

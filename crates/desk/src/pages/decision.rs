@@ -24,7 +24,8 @@ impl DecisionForm {
     /// Creates the form. It offers a lot only if `by_lot` is `true`.
     pub fn new(
         election: &Election,
-        (contest, constituency): (&Id, &Id),
+        contest: &Id,
+        constituency: &Id,
         kind: QuestionKind,
         among: &[Id],
         by_lot: bool,

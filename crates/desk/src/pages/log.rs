@@ -6,6 +6,7 @@ use saylau_i18n::wording::Names;
 
 use super::{Frame, title};
 use crate::night::{Action, ElectionNight, Event, SheetId};
+use crate::words::Words;
 
 /// The log page.
 #[derive(Template)]
@@ -29,14 +30,13 @@ impl<'a> Log<'a> {
             number: *number,
             time: event.at.time().to_string(),
             name: night.name_of(&event.by).to_owned(),
-            what: what(event, night, &frame),
+            what: describe(event, night, frame.words),
         });
         Self { rows: rows.collect(), frame }
     }
 }
 
-fn what(event: &Event, night: &ElectionNight, frame: &Frame) -> String {
-    let words = frame.words;
+fn describe(event: &Event, night: &ElectionNight, words: &Words) -> String {
     let sheet = |sheet: &SheetId| format!("{} {}", sheet.station, title(night, &sheet.contest, words));
     let with = |text: String, reason: &str| if reason.is_empty() { text } else { format!("{text}. {reason}") };
     match &event.action {

@@ -100,8 +100,8 @@ impl<'a> Review<'a> {
     /// Adds the commission that signs the result.
     #[cfg(feature = "desk")]
     pub(crate) fn signed_by(self, commission: Option<&saylau_tally::commission::Commission>) -> Self {
-        let language = self.frame.words.language();
         let words = self.frame.words;
+        let language = words.language();
         let commission = commission.map(|commission| {
             let members = commission.members.iter().map(|member| {
                 (member.name.get(language).to_owned(), words.message(&format!("role-{}", member.role.name())))
@@ -114,7 +114,6 @@ impl<'a> Review<'a> {
     /// Returns a station's constituency, unless it is the nation.
     #[allow(clippy::unused_self, reason = "templates call methods")]
     fn place(&self, station: &Station) -> String {
-        let own = station.constituencies.values().find(|id| **id != saylau_tally::text::Id::nation());
-        own.map_or_default(ToString::to_string)
+        station.local_constituency().map_or_default(ToString::to_string)
     }
 }

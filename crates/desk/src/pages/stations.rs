@@ -4,7 +4,7 @@ use askama::Template;
 use saylau_i18n::tr;
 
 use super::Frame;
-use crate::night::{Definition, ElectionNight, State, Station};
+use crate::night::{Definition, ElectionNight, Station};
 
 /// The page for adding and removing stations.
 #[derive(Template)]
@@ -30,10 +30,6 @@ impl<'a> Stations<'a> {
         errors: Vec<String>,
         next_id: impl Fn() -> String,
     ) -> Self {
-        let has_no_papers = |station: &&Station| {
-            let mut sheets = night.sheets().iter().filter(|(sheet, _)| sheet.station == station.id);
-            sheets.all(|(_, sheet)| sheet.state() == State::Awaited)
-        };
         let added = night.added_stations().iter().filter_map(|id| night.definition()?.station(id));
         Self {
             request_id: next_id(),
@@ -41,7 +37,7 @@ impl<'a> Stations<'a> {
             typed: typed.to_owned(),
             errors,
             closed: night.is_closed(),
-            added: added.filter(has_no_papers).collect(),
+            added: added.filter(|station| !night.has_papers_from(&station.id)).collect(),
             frame,
         }
     }
@@ -69,17 +65,16 @@ impl<'a> Blank<'a> {
     /// Creates the protocols of the stations that match `include`.
     pub fn new(frame: Frame<'a>, definition: &'a Definition, include: impl Fn(&Station) -> bool) -> Self {
         let words = frame.words;
-        let sheets = definition.sheets().filter_map(|sheet| {
-            let station = definition.station(&sheet.station).filter(|station| include(station))?;
-            let form = definition.form(&sheet)?;
-            Some(BlankSheet {
-                contest: definition.election.contest(&sheet.contest)?.title.get(words.language()).to_owned(),
-                voters: station.on_list.map_or_default(|voters| tr!(words, "desk-voters", voters)),
-                accounts: form.accounts.iter().map(|account| words.account(*account)).collect(),
-                options: form.options.iter().map(|option| option.name.get(words.language()).to_owned()).collect(),
-                station,
-            })
-        });
+        let sheets =
+            definition.forms().filter(|(_, station, _)| include(station)).filter_map(|(sheet, station, form)| {
+                Some(BlankSheet {
+                    contest: definition.election.contest(&sheet.contest)?.title.get(words.language()).to_owned(),
+                    voters: words.voters(station).unwrap_or_default(),
+                    accounts: form.accounts.iter().map(|account| words.account(*account)).collect(),
+                    options: form.options.iter().map(|option| option.name.get(words.language()).to_owned()).collect(),
+                    station,
+                })
+            });
         Self { date: definition.election.date.to_string(), sheets: sheets.collect(), frame }
     }
 }

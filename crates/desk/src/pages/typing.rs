@@ -16,41 +16,33 @@ pub struct Receive<'a> {
     station: Option<&'a Station>,
     voters: String,
     sheets: Vec<ContestCheckbox>,
-    any_here: bool,
+    has_received: bool,
 }
 
 /// The checkbox for one contest's protocol.
 struct ContestCheckbox {
     id: Id,
     title: String,
-    waits: bool,
+    is_expected: bool,
 }
 
 impl<'a> Receive<'a> {
     /// Creates the page for a station or, without one, the form that asks for its number.
     pub fn new(frame: Frame<'a>, night: &'a ElectionNight, station: Option<&'a Station>, request_id: String) -> Self {
-        let (words, definition) = (frame.words, night.definition());
-        let contests = station.zip(definition).map(|(station, definition)| definition.contests_at(station));
-        let sheet = |contest: &Id, station: &Station| {
-            night.sheets().get(&SheetId { station: station.id.clone(), contest: contest.clone() })
-        };
-        let sheets: Vec<ContestCheckbox> = contests
-            .into_iter()
-            .flatten()
-            .map(|contest| ContestCheckbox {
+        let words = frame.words;
+        let mut sheets: Vec<ContestCheckbox> = Vec::new();
+        if let Some((station, definition)) = station.zip(night.definition()) {
+            sheets.extend(definition.contests_at(station).map(|contest| ContestCheckbox {
                 id: contest.id.clone(),
                 title: contest.title.get(words.language()).to_owned(),
-                waits: station
-                    .and_then(|station| sheet(&contest.id, station))
-                    .is_some_and(|sheet| matches!(sheet.state(), State::Awaited | State::SentBack)),
-            })
-            .collect();
-        let voters = station.and_then(|station| station.on_list);
+                is_expected: night.state(&SheetId::new(&station.id, &contest.id)).awaits_paper(),
+            }));
+        }
         Self {
             request_id,
             station,
-            voters: voters.map_or_default(|voters| tr!(words, "desk-voters", voters)),
-            any_here: sheets.iter().any(|sheet| !sheet.waits),
+            voters: station.and_then(|station| words.voters(station)).unwrap_or_default(),
+            has_received: sheets.iter().any(|sheet| !sheet.is_expected),
             sheets,
             frame,
         }

@@ -2,14 +2,13 @@
 
 use std::fs;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Output};
+use std::process::Command;
 
 use saylau_i18n::message::{Message, msg};
 use saylau_i18n::tr;
 use saylau_i18n::wording::{self, Names};
 use saylau_ingest::load;
-use saylau_job::announced_commission;
-use saylau_job::{Election, Input};
+use saylau_job::{Election, Input, announced_commission};
 use saylau_record::certification::Certification;
 use saylau_record::signatures::{SignatureFiles, Signatures};
 use saylau_report::finding_messages;
@@ -34,6 +33,16 @@ impl Desk {
         self.folder.join(format!("result-{number}"))
     }
 
+    /// Returns the folder of the last result.
+    pub(super) fn last_result_folder(&self) -> PathBuf {
+        self.result(self.night.records().len())
+    }
+
+    /// Returns the election that is stored in the folder.
+    pub(super) fn election(&self) -> Election {
+        Election::stored(Input::path(&self.folder))
+    }
+
     /// Certifies the current figures. If that is not possible, returns the blockers and writes no result.
     pub(super) fn certify(
         &mut self,
@@ -44,11 +53,11 @@ impl Desk {
         if self.store.has_request(request_id)? {
             return Ok(Vec::new());
         }
-        self.night.decide(person, self.store.now()?, Action::Certify { record: String::new() })?;
+        self.decide(person, Action::Certify { record: String::new() })?;
         // A table may be stale if another program had it open when it was last written.
         folder::write(&self.folder, &self.night)?;
         let out = self.result(self.night.records().len() + 1);
-        let record = match write_result(&self.folder, &out, language) {
+        let record = match write_result(&self.election(), &out, language) {
             Ok(Ok(record)) => record,
             Ok(Err(blockers)) => return Ok(blockers),
             Err(error) => return Ok(error_blockers(&error, language)),
@@ -62,7 +71,7 @@ impl Desk {
         if !self.night.is_closed() || self.night.is_certified() {
             return Vec::new();
         }
-        let Ok(counted) = Election::stored(Input::path(&self.folder)).count() else { return Vec::new() };
+        let Ok(counted) = self.election().count() else { return Vec::new() };
         let mut all = counted.certification().map_or_default(|certification| blockers(&certification, language));
         let is_submitted = |ids: &[String; 3]| *ids == ["code", "contest", "station"].map(|name| form.get(name));
         all.retain(|blocker| blocker.question.is_some() || blocker.finding.as_ref().is_some_and(is_submitted));
@@ -72,7 +81,7 @@ impl Desk {
     /// Rejects a decision that does not answer an open question, such as two names for one seat.
     pub(super) fn check_decision(&self, action: Action) -> Result<Action, Failure> {
         let Action::Decide { contest, constituency, question, among, chosen, .. } = &action else { return Ok(action) };
-        let counted = Election::stored(Input::path(&self.folder)).option("provisional", true).count();
+        let counted = self.election().option("provisional", true).count();
         let decided = counted.map_err(|error| Failure::Other(error.message().clone()))?.decided;
         let results = decided.results().iter().filter(|result| result.contest == *contest);
         let here = results.flat_map(|result| &result.determinations).filter(|one| one.constituency == *constituency);
@@ -116,11 +125,9 @@ impl Desk {
         let signatures = Signatures::of(&files, &record, commission.as_ref());
         let signed: Vec<&Id> = signatures.signed().into_iter().map(|member| &member.id).collect();
         let members = commission.iter().flat_map(|commission| &commission.members);
-        let members = members.map(|member| {
-            let name = member.name.get(Language::Kazakh).to_owned();
-            (name, signed.contains(&&member.id))
-        });
-        let members = members.collect();
+        let members = members
+            .map(|member| (member.name.get(Language::Kazakh).to_owned(), signed.contains(&&member.id)))
+            .collect();
         let out = saylau_report::shell_word(&out);
         let command = format!("saylau sign {out} --key KEY --digest {digest}");
         Some(ResultSummary { number, digest, members, command })
@@ -130,15 +137,17 @@ impl Desk {
     pub(super) fn protocol(&self, language: Language) -> Result<Vec<u8>, Failure> {
         let write_error = |error: std::io::Error| Failure::Other(msg!("cannot-write-protocol", error));
         let folder = tempfile::tempdir().map_err(write_error)?;
-        let (result, pdf) = (self.result(self.night.records().len()), folder.path().join("protocol.pdf"));
-        let output = run_saylau(&[
-            "protocol".as_ref(),
-            result.as_os_str(),
-            "--pdf".as_ref(),
-            pdf.as_os_str(),
-            "--lang".as_ref(),
-            language.code().as_ref(),
-        ])?;
+        let (result, pdf) = (self.last_result_folder(), folder.path().join("protocol.pdf"));
+        let run = |program: PathBuf| {
+            Command::new(program)
+                .args([AS_SAYLAU, "protocol"])
+                .arg(result)
+                .arg("--pdf")
+                .arg(&pdf)
+                .args(["--lang", language.code()])
+                .output()
+        };
+        let output = std::env::current_exe().and_then(run).map_err(|error| msg!("cannot-start-saylau", error))?;
         if !output.status.success() {
             return Err(Failure::Other(Message::same(String::from_utf8_lossy(&output.stderr))));
         }
@@ -148,11 +157,11 @@ impl Desk {
 
 /// Writes the result and returns the digest of its record, or returns the blockers.
 fn write_result(
-    folder: &Path,
+    election: &Election,
     out: &Path,
     language: Language,
 ) -> Result<Result<String, Vec<Blocker>>, saylau_job::Error> {
-    let counted = Election::stored(Input::path(folder)).count()?;
+    let counted = election.count()?;
     if counted.is_undecided()? {
         return Ok(Err(blockers(&counted.certification()?, language)));
     }
@@ -195,7 +204,7 @@ fn open_question(
     let cause = cause.or_else(|| Some(wording::step(steps.last()?, &names, words))).unwrap_or_default();
     let form = (question.kind != QuestionKind::MissingFigure).then(|| {
         let by_lot = wording::allows_lot(question, steps);
-        DecisionForm::new(election, (contest, constituency), question.kind, &question.among, by_lot, words)
+        DecisionForm::new(election, contest, constituency, question.kind, &question.among, by_lot, words)
     });
     let message = format!("{cause} {}", wording::plain_outcome(outcome, &names, words));
     Some(Blocker { message, help: tr!(words, "desk-decide-missing-figure"), question: form, finding: None })
@@ -210,11 +219,4 @@ fn error_blockers(error: &saylau_job::Error, language: Language) -> Vec<Blocker>
     let help = input_error.and_then(|error| error.help_in(language)).unwrap_or_default();
     all.push(Blocker { message: message.to_owned(), help: help.to_owned(), question: None, finding: None });
     all
-}
-
-/// Runs a `saylau` command with this executable.
-fn run_saylau(arguments: &[&std::ffi::OsStr]) -> Result<Output, Failure> {
-    let program = std::env::current_exe();
-    let output = program.and_then(|program| Command::new(program).arg(AS_SAYLAU).args(arguments).output());
-    output.map_err(|error| Failure::Other(msg!("cannot-start-saylau", error)))
 }

@@ -10,7 +10,7 @@ use super::access::code_digest;
 use super::backup::Backup;
 use super::store::Store;
 use crate::folder;
-use crate::night::{Action, ElectionNight, Error, Person, Role};
+use crate::night::{Action, Definition, ElectionNight, Error, Event, Person, Role};
 use crate::words::Words;
 
 /// The ID of the chair who sets up the election.
@@ -86,19 +86,17 @@ impl Desk {
         let store = Store::open(&folder)?;
         let events = store.events()?;
         let night = ElectionNight::from_events(events.iter().map(|(_, event)| event));
-        let (address, cookie) = (format!("http://127.0.0.1:{port}/"), format!("desk-{port}"));
-        let (backup_error, startup_code, wrong_codes) = (None, Some(startup_code), Vec::new());
         let mut desk = Self {
             folder,
             store,
             night,
             backup,
-            backup_error,
-            address,
-            cookie,
-            startup_code,
+            backup_error: None,
+            address: format!("http://127.0.0.1:{port}/"),
+            cookie: format!("desk-{port}"),
+            startup_code: Some(startup_code),
             slips: None,
-            wrong_codes,
+            wrong_codes: Vec::new(),
         };
         desk.write()?;
         match desk.backup_error.take() {
@@ -129,21 +127,26 @@ impl Desk {
         self.backup.as_ref().is_some_and(|backup| !backup.is_on_other_disk)
     }
 
+    /// Returns the election, or an error if it is not set up.
+    pub(super) fn definition(&self) -> Result<&Definition, Error> {
+        self.night.definition().ok_or(Error::NotSetUp)
+    }
+
+    /// Validates an action as of now and returns its event, without performing it.
+    pub(super) fn decide(&self, person: &Id, action: Action) -> Result<Event, Failure> {
+        Ok(self.night.decide(person, self.store.now()?, action)?)
+    }
+
     /// Performs an action, at most once for each request ID.
     pub(super) fn perform(&mut self, person: &Id, request_id: &str, action: Action) -> Result<(), Failure> {
         if self.store.has_request(request_id)? {
             return Ok(());
         }
-        let event = self.night.decide(person, self.store.now()?, action)?;
+        let event = self.decide(person, action)?;
         self.store.add(request_id, &event)?;
         self.night.apply(&event);
         // The event is now in the log. If this write fails, the next event or restart repeats it.
         self.write()
-    }
-
-    /// Returns `true` if the code belongs to this person.
-    pub(super) fn verify_code(&self, person: &Id, code: &str) -> Result<bool, Failure> {
-        Ok(self.owner(code)?.as_deref() == Some(person.as_str()))
     }
 
     /// Returns the person whom a code belongs to.
@@ -158,10 +161,10 @@ impl Desk {
 
     /// Looks up a person. Before setup, only the chair exists.
     pub(super) fn person(&self, id: &str) -> Option<Person> {
-        let known = self.night.people().iter().find(|person| person.id.as_str() == id);
-        let nobody_yet = self.night.definition().is_none() && id == CHAIR;
-        let chair = || Some(Person { id: Id::new(CHAIR).ok()?, name: String::new(), role: Role::Chair });
-        known.cloned().or_else(|| if nobody_yet { chair() } else { None })
+        if self.night.definition().is_none() && id == CHAIR {
+            return Some(Person { id: Id::new(CHAIR).ok()?, name: String::new(), role: Role::Chair });
+        }
+        self.night.people().iter().find(|person| person.id.as_str() == id).cloned()
     }
 
     /// Returns `true` if this user entered too many wrong codes in the last minute.

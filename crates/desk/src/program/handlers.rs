@@ -10,9 +10,10 @@ use saylau_i18n::tr;
 use saylau_record::digest::sha256;
 use saylau_tally::text::{Id, Language};
 
+use self::forms::Submission;
 use super::access::new_secret;
 use super::desk::{Desk, Failure};
-use super::request::{Request, Response};
+use super::request::{Request, Response, TEXT};
 use crate::night::{Definition, Error, Person, SheetId, Station};
 use crate::pages::count::{Audience, HallPage};
 use crate::pages::{Fields, Frame, KEPT, SCRIPT, STYLE, SignIn};
@@ -69,11 +70,11 @@ fn dispatch(desk: &mut Desk, request: &Request, words: &Words) -> Result<Respons
             if !request.is_background && !matches!(page, Page::Slips | Page::Unknown) {
                 desk.slips.take_if(|(issuer, _)| Some(&*issuer) == session.as_ref());
             }
-            views::page(&Context { desk, request, words, person: &person, fields: &request.query }, page, None)
+            views::page(&Context::new(desk, request, words, &person), page)
         }
         Route::Form(form) => {
             let Some(person) = person(desk)? else { return sign_in_page(desk, request, words, None) };
-            forms::submit(desk, request, form, &person, words).or_else(|mut failure| {
+            Submission { desk, request, words, user: &person }.submit(form).or_else(|mut failure| {
                 // The rules know a line by its ID, and people by its title.
                 if let Failure::Refused(Error::MissingFigure(line) | Error::InvalidFigure(line)) = &mut failure
                     && let Ok(sheet) = sheet(&request.form)
@@ -81,8 +82,8 @@ fn dispatch(desk: &mut Desk, request: &Request, words: &Words) -> Result<Respons
                     *line = words.line(&desk.night, &sheet, line);
                 }
                 let status = if matches!(failure, Failure::Refused(_)) { 422 } else { 500 };
-                let ctx = Context { desk, request, words, person: &person, fields: &request.form };
-                Ok(Response { status, ..views::page(&ctx, form.page(), Some(Notice::error(&failure, words)))? })
+                let ctx = Context { fields: &request.form, ..Context::new(desk, request, words, &person) };
+                Ok(Response { status, ..views::page(&ctx.with_error(&failure), form.page())? })
             })
         }
     }
@@ -98,16 +99,21 @@ fn hall(desk: &Desk, request: &Request, words: &Words, person: Option<&Person>) 
     let opens = person.is_some_and(|person| person.role >= Page::Count.min_role()) && !request.is_background;
     if desk.night.definition().is_none() || !(opens || is_hall(desk, request)?) {
         let Some(person) = person else { return sign_in_page(desk, request, words, None) };
-        return views::page(&Context { desk, request, words, person, fields: &request.query }, Page::Count, None);
+        return views::page(&Context::new(desk, request, words, person), Page::Count);
     }
     let frame = Frame { now: version(desk, true), ..frame(desk, request, words, None, None) };
     let page = html(&HallPage { frame, count: desk.count(Audience::Hall, words) })?;
     if !opens {
         return Ok(page);
     }
+    Ok(page.with_cookie(&hall_cookie(desk), &start_session(desk, HALL)?))
+}
+
+/// Starts a session for `owner`, and returns its cookie.
+fn start_session(desk: &Desk, owner: &str) -> Result<String, Failure> {
     let cookie = new_secret()?;
-    desk.store.sign_in(&sha256(cookie.as_bytes()), HALL)?;
-    Ok(page.with_cookie(&hall_cookie(desk), &cookie))
+    desk.store.sign_in(&sha256(cookie.as_bytes()), owner)?;
+    Ok(cookie)
 }
 
 fn hall_cookie(desk: &Desk) -> String {
@@ -163,22 +169,18 @@ fn sign_in(desk: &mut Desk, request: &Request, words: &Words) -> Result<Response
         };
         return sign_in_page(desk, request, words, Some(text));
     };
-    let cookie = new_secret()?;
-    desk.store.sign_in(&sha256(cookie.as_bytes()), person.id.as_str())?;
+    let cookie = start_session(desk, person.id.as_str())?;
     // Restore a form only for the person who filled it in.
-    let before = match session(desk, request) {
-        Some(before) => desk.store.session(&before)?,
-        None => None,
-    };
+    let before = session(desk, request).map_or(Ok(None), |before| desk.store.session(&before))?;
     let is_same_person = before.is_some_and(|(before, _)| before == person.id.as_str());
     let Some((path, form)) = kept(request).filter(|_| is_same_person) else {
         return Ok(Response::redirect("/").with_cookie(&desk.cookie, &cookie));
     };
     let restored = request.with_form(path, form);
     let page = if let Route::Form(form) = Route::parse(true, &restored.path) { form.page() } else { Page::Board };
-    let ctx = Context { desk, request: &restored, words, person: &person, fields: &restored.form };
-    let notice = Notice { text: tr!(words, "desk-sign-in-restored"), is_error: false };
-    Ok(views::page(&ctx, page, Some(notice))?.with_cookie(&desk.cookie, &cookie))
+    let notice = Some(Notice { text: tr!(words, "desk-sign-in-restored"), is_error: false });
+    let ctx = Context { desk, request: &restored, words, person: &person, fields: &restored.form, notice };
+    Ok(views::page(&ctx, page)?.with_cookie(&desk.cookie, &cookie))
 }
 
 /// A token that changes whenever the page may change.
@@ -191,7 +193,6 @@ fn version(desk: &Desk, is_signed_in: bool) -> String {
 }
 
 const HTML: &str = "text/html; charset=utf-8";
-const TEXT: &str = "text/plain; charset=utf-8";
 
 fn html(page: &impl Template) -> Result<Response, Failure> {
     Ok(Response::new(200, HTML, page.render().map_err(|error| Message::same(error.to_string()))?))
@@ -205,18 +206,30 @@ struct Context<'a> {
     person: &'a Person,
     /// The query string, or the rejected form.
     fields: &'a Fields,
+    notice: Option<Notice>,
+}
+
+impl<'a> Context<'a> {
+    /// Creates the context for the request's query string, without a notice.
+    fn new(desk: &'a Desk, request: &'a Request, words: &'a Words, person: &'a Person) -> Self {
+        Self { desk, request, words, person, fields: &request.query, notice: None }
+    }
+
+    /// Returns a copy whose notice reports `failure`.
+    fn with_error(&self, failure: &Failure) -> Self {
+        Self { notice: Some(Notice { text: failure.message(self.words), is_error: true }), ..*self }
+    }
+
+    fn frame(&self) -> Frame<'a> {
+        frame(self.desk, self.request, self.words, Some(self.person), self.notice.clone())
+    }
 }
 
 /// A message at the top of a page.
+#[derive(Clone)]
 struct Notice {
     text: String,
     is_error: bool,
-}
-
-impl Notice {
-    fn error(failure: &Failure, words: &Words) -> Self {
-        Self { text: failure.message(words), is_error: true }
-    }
 }
 
 fn frame<'a>(
@@ -233,8 +246,7 @@ fn frame<'a>(
     let notice = notice.or(saved.map(|text| Notice { text, is_error: false }));
     // Leave one-time notices out of the language links.
     let kept = request.query.0.iter().filter(|(name, _)| !matches!(name.as_str(), "lang" | "done" | "again")).cloned();
-    let mut query = form_urlencoded::Serializer::new(String::new());
-    let query = query.extend_pairs(kept).finish();
+    let query = form_urlencoded::Serializer::new(String::new()).extend_pairs(kept).finish();
     let (number, digest) = desk.store.last();
     Frame {
         words,
@@ -247,6 +259,14 @@ fn frame<'a>(
         backup_error: desk.backup_error.as_ref().map(|why| why.get(words.language()).to_owned()),
         now: version(desk, person.is_some()),
         log: (*number > 0).then(|| (*number, digest.get(..8).unwrap_or_default().to_owned())),
+    }
+}
+
+/// Returns the form's request ID. A form without one gets a new ID, so it is never treated as a repeat.
+fn request_id(form: &Fields) -> Result<String, Message> {
+    match form.get("request") {
+        "" => new_secret(),
+        request_id => Ok(request_id.to_owned()),
     }
 }
 

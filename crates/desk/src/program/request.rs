@@ -14,6 +14,9 @@ const MAX_BODY: usize = 1 << 20;
 /// Forbids requests to other hosts, foreign scripts and framing.
 const POLICY: &str = "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src 'self'; form-action 'self'; frame-ancestors 'none'; base-uri 'none'";
 
+/// The content type of plain text.
+pub(super) const TEXT: &str = "text/plain; charset=utf-8";
+
 /// A parsed HTTP request.
 pub(super) struct Request {
     /// Whether the method is POST.
@@ -83,8 +86,7 @@ impl Request {
 
     /// Returns the value of a cookie.
     pub(super) fn cookie(&self, name: &str) -> Option<&str> {
-        let cookies = self.cookies.split(';').filter_map(|cookie| cookie.trim().split_once('='));
-        cookies.into_iter().find(|(known, _)| *known == name).map(|(_, value)| value)
+        self.cookies.split(';').find_map(|cookie| cookie.trim().strip_prefix(name)?.strip_prefix('='))
     }
 }
 
@@ -115,7 +117,7 @@ impl Response {
     /// Creates a "303 See Other" redirect.
     pub(super) fn redirect(path: impl Into<String>) -> Self {
         let headers = vec![("Location", path.into())];
-        Self { headers, ..Self::new(303, "text/plain; charset=utf-8", "") }
+        Self { headers, ..Self::new(303, TEXT, "") }
     }
 
     /// Adds a cookie that scripts cannot read and other sites cannot send.

@@ -12,7 +12,7 @@ use saylau_i18n::message::{Message, msg};
 use super::access::{code_digest, new_code};
 use super::desk::{Desk, Failure};
 use super::handlers::handle;
-use super::request::{Request, Response};
+use super::request::{Request, Response, TEXT};
 
 /// How often the backup is brought up to date. This is cheap if nothing has changed.
 const BACKUP_INTERVAL: Duration = Duration::from_secs(2);
@@ -65,7 +65,7 @@ fn listen_error(port: u16, error: &io::Error) -> Message {
 }
 
 async fn respond(request: axum::extract::Request, desk: Arc<Mutex<Desk>>, port: u16) -> Response {
-    let text = |status, text| Response::new(status, "text/plain; charset=utf-8", text);
+    let text = |status, text| Response::new(status, TEXT, text);
     let request = match Request::read(request, port).await {
         Ok(request) => request,
         Err(413) => return text(413, "The form is larger than 1 MiB."),

@@ -16,7 +16,7 @@ impl Desk {
     /// Signs the result with this digest. `file` is a private key, or a signature made elsewhere.
     pub(super) fn sign(&mut self, file: &str, digest: &str) -> Result<(), Failure> {
         self.night.check_signable()?;
-        let out = self.result(self.night.records().len());
+        let out = self.last_result_folder();
         let to_sign = ToSign::read(&out)?;
         to_sign.is_what_was_looked_at(digest).map_err(|_| Error::FiguresChanged)?;
         // Browsers submit line breaks as CRLF.

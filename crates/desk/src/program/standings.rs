@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use saylau_i18n::tr;
-use saylau_job::{Election, Input};
 use saylau_record::digest::sha256;
 use saylau_record::record::{ALWAYS_LISTED, Record, record_at};
 use saylau_report::races;
@@ -46,7 +45,7 @@ impl Desk {
     fn preview(&self) -> Result<(Record, Vec<Finding>), Failure> {
         // An earlier write may have failed and left a stale table.
         folder::write(&self.folder, &self.night)?;
-        let result = Election::stored(Input::path(&self.folder)).option("provisional", true).certify();
+        let result = self.election().option("provisional", true).certify();
         let result = result.map_err(|error| Failure::Other(error.message().clone()))?;
         let (found, documents) = (&result.counted().decided.loaded.findings, result.documents());
         Ok((documents.record().clone(), [found, documents.told()].concat()))
@@ -74,7 +73,7 @@ impl Desk {
         let mut more = Vec::new();
         for station in self.night.definition().iter().flat_map(|definition| &definition.stations) {
             for (contest, constituency) in &station.constituencies {
-                let sheet = SheetId { station: station.id.clone(), contest: contest.clone() };
+                let sheet = SheetId::new(&station.id, contest);
                 if self.night.figures(&sheet).is_none() && !named.contains(&(contest, &station.id)) {
                     let finding = Finding::new(MISSING, Severity::Blocking).about(contest).station(&station.id);
                     more.push(finding.with("constituency", Value::Text(constituency.to_string())));
@@ -90,7 +89,7 @@ impl Desk {
             record.results.iter().flat_map(|result| &result.determinations).map(|one| one.outcome.clone()).collect()
         };
         let is_same = |result: Record| result.sums == record.sums && outcomes(&result) == outcomes(record);
-        self.night.is_certified() && record_at(&self.result(self.night.records().len())).is_ok_and(is_same)
+        self.night.is_certified() && record_at(&self.last_result_folder()).is_ok_and(is_same)
     }
 
     /// Returns the warnings, except for findings that the Close page already shows with a form.
@@ -107,9 +106,7 @@ impl Desk {
             Severity::Note => ALWAYS_LISTED.iter().any(|code| finding.code == *code),
         };
         let found = findings.iter().filter(is_shown).map(|finding| {
-            let sheet = finding.station.clone().zip(finding.contest.clone());
-            let sheet = sheet.map(|(station, contest)| SheetId { station, contest });
-            WarningRow::new(sheet.as_ref(), words.findings(std::slice::from_ref(finding), &record.election).join(" "))
+            WarningRow::new(SheetId::from_finding(finding).as_ref(), words.finding(finding, &record.election))
         });
         let by_own_rule =
             |contest: &&Contest| matches!(&contest.kind, ContestKind::Custom(rule) if *rule != CustomRule::Count);

@@ -136,26 +136,22 @@ impl Store {
 
     /// Verifies the log's digests and caches its text.
     fn load(&mut self) -> Result<(), StoreError> {
-        let mut text = String::new();
-        self.last = read(&self.db, |_, body, _| {
-            text.push_str(body);
-            text.push('\n');
-        })?;
-        self.text = text;
+        self.text.clear();
+        self.last = read(&self.db, |_, body, _| self.text.extend([body, "\n"]))?;
         Ok(())
     }
 
     /// Restores an empty database from a log file. An incomplete last line was never acknowledged, and is ignored.
     fn restore(&mut self, text: &str) -> Result<(), StoreError> {
-        let all = self.db.transaction()?;
+        let transaction = self.db.transaction()?;
         let mut last = (0, String::new());
         for body in text.split_inclusive('\n').filter_map(|line| line.strip_suffix('\n')) {
             let (entry, digest) = parse_next(&last, body)?;
-            add(&all, &entry, body, &digest)?;
+            add(&transaction, &entry, body, &digest)?;
             last = (entry.seq, digest);
         }
-        read(&all, |_, _, _| ())?;
-        Ok(all.commit()?)
+        read(&transaction, |_, _, _| ())?;
+        Ok(transaction.commit()?)
     }
 
     /// Appends the missing entries to the log file in `folder`.
@@ -177,7 +173,7 @@ impl Store {
         // Windows cannot truncate a file that is opened for appending.
         let written =
             fs::OpenOptions::new().create(true).write(true).truncate(false).open(&path).and_then(|mut file| {
-                file.set_len(u64::try_from(whole).unwrap_or(u64::MAX))?;
+                file.set_len(whole as u64)?;
                 file.seek(io::SeekFrom::End(0))?;
                 file.write_all(more)?;
                 file.sync_data()
@@ -192,8 +188,7 @@ impl Store {
 
     /// Returns `true` if the log already has an event with this request ID.
     pub(super) fn has_request(&self, request: &str) -> Result<bool, StoreError> {
-        let found = self.db.query_row("SELECT 1 FROM event WHERE request = ?1", [request], |_| Ok(())).optional()?;
-        Ok(found.is_some())
+        Ok(self.db.prepare("SELECT 1 FROM event WHERE request = ?1")?.exists([request])?)
     }
 
     /// Appends an event. It is durable once this returns.
@@ -204,16 +199,15 @@ impl Store {
         let body = serde_json::to_string(&entry)
             .map_err(|error| StoreError::Sqlite(rusqlite::Error::ToSqlConversionFailure(Box::new(error))))?;
         let digest = sha256(body.as_bytes());
-        let both = self.db.transaction()?;
-        add(&both, &entry, &body, &digest)?;
+        let transaction = self.db.transaction()?;
+        add(&transaction, &entry, &body, &digest)?;
         // Delete the draft, so that a repeated entry starts from an empty form.
         if let Action::Enter { sheet, .. } = &event.action {
             let place = [event.by.as_str(), sheet.station.as_str(), sheet.contest.as_str()];
-            both.execute("DELETE FROM draft WHERE person = ?1 AND station = ?2 AND contest = ?3", place)?;
+            transaction.execute("DELETE FROM draft WHERE person = ?1 AND station = ?2 AND contest = ?3", place)?;
         }
-        both.commit()?;
-        self.text.push_str(&body);
-        self.text.push('\n');
+        transaction.commit()?;
+        self.text.extend([body.as_str(), "\n"]);
         self.last = (entry.seq, digest);
         Ok(())
     }
@@ -239,10 +233,9 @@ impl Store {
     /// Saves a person's unfinished entry.
     pub(super) fn save_draft(&self, person: &Id, sheet: &SheetId, paper: usize, typed: &str) -> Result<(), StoreError> {
         let paper = i64::try_from(paper).unwrap_or(i64::MAX);
-        let place = [person.as_str(), sheet.station.as_str(), sheet.contest.as_str()];
         self.db.execute(
             "INSERT OR REPLACE INTO draft VALUES (?1, ?2, ?3, ?4, ?5)",
-            params![place[0], place[1], place[2], paper, typed],
+            params![person.as_str(), sheet.station.as_str(), sheet.contest.as_str(), paper, typed],
         )?;
         Ok(())
     }
@@ -251,8 +244,8 @@ impl Store {
     pub(super) fn draft(&self, person: &Id, sheet: &SheetId, paper: usize) -> Result<Option<String>, StoreError> {
         let paper = i64::try_from(paper).unwrap_or(i64::MAX);
         let sql = "SELECT typed FROM draft WHERE person = ?1 AND station = ?2 AND contest = ?3 AND paper = ?4";
-        let place = [person.as_str(), sheet.station.as_str(), sheet.contest.as_str()];
-        Ok(self.db.query_row(sql, params![place[0], place[1], place[2], paper], |row| row.get(0)).optional()?)
+        let key = (person.as_str(), sheet.station.as_str(), sheet.contest.as_str(), paper);
+        Ok(self.db.query_row(sql, key, |row| row.get(0)).optional()?)
     }
 
     /// Saves the setup form, so that the chair can edit it later.

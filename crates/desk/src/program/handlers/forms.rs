@@ -1,6 +1,5 @@
 //! Handles submitted forms. A successful one redirects, so that a reload does not repeat it.
 
-use saylau_i18n::message::Message;
 use saylau_job::announced_commission;
 use saylau_record::digest::sha256;
 use saylau_tally::count::Account;
@@ -11,14 +10,14 @@ use super::setup::{
     additional_stations, election, errors, people, person, signatories, suspicious_stations, unsupported_contests,
 };
 use super::views::typed_lines;
-use super::{Context, TEXT, frame, html, session, sheet, station, views};
+use super::{Context, TEXT, html, request_id, session, sheet, station, views};
 use crate::folder::{self, FolderError};
 use crate::night::{Action, Anomaly, Correction, DecisionDay, Error, Person, Role, Ruling, SheetId, State};
 use crate::pages::close::{checkbox_value, not_received};
 use crate::pages::setup::Review;
 use crate::pages::typing::{Draft, figures};
-use crate::pages::{Fields, percent_encode, query};
-use crate::program::access::{code_digest, new_code, new_secret};
+use crate::pages::{Fields, figure, percent_encode, query};
+use crate::program::access::{code_digest, new_code};
 use crate::program::desk::{CHAIR, Desk, Failure};
 use crate::program::request::{Request, Response};
 use crate::route::{Form, Permission};
@@ -34,7 +33,7 @@ fn authorize(desk: &mut Desk, kind: Form, form: &Fields, user: &Person) -> Resul
         if desk.is_rate_limited(user.id.as_str()) {
             return Err(Error::RateLimited.into());
         }
-        if !desk.verify_code(&user.id, form.get("slip"))? {
+        if desk.owner(form.get("slip"))?.as_deref() != Some(user.id.as_str()) {
             desk.record_wrong_code(user.id.as_str());
             return Err(Error::WrongCode.into());
         }
@@ -48,95 +47,200 @@ fn authorize(desk: &mut Desk, kind: Form, form: &Fields, user: &Person) -> Resul
     Ok(())
 }
 
-/// Handles a submitted form.
-pub(super) fn submit(
-    desk: &mut Desk,
-    request: &Request,
-    kind: Form,
-    user: &Person,
-    words: &Words,
-) -> Result<Response, Failure> {
-    let form = &request.form;
-    authorize(desk, kind, form, user)?;
-    let reason = || form.get("reason").trim().to_owned();
-    let (action, redirect) = match kind {
-        Form::Setup => return set_up(desk, request, user, words),
-        Form::AddPerson => {
-            let role =
-                Role::ALL.into_iter().find(|role| role.name() == form.get("role")).ok_or(Error::InvalidPeople)?;
-            let person = person(desk.night.people().len(), form.get("name"), role).ok_or(Error::InvalidPeople)?;
-            (Action::AddPerson(person), "/people".to_owned())
-        }
-        Form::Slips => return issue_slips(desk, request),
-        Form::Receive => {
-            let contests = form.all("contest").map(|contest| Id::new(contest).map_err(|_| Error::UnknownSheet));
-            let definition = desk.night.definition().ok_or(Error::NotSetUp)?;
-            let station = station(definition, form.get("station"))?.id.clone();
-            let key = if reason().is_empty() { "done" } else { "again" };
-            let redirect = format!("/receive?{key}={}", percent_encode(station.as_str()));
-            (Action::Receive { station, contests: contests.collect::<Result<_, _>>()?, reason: reason() }, redirect)
-        }
-        Form::Type => return save_entry(desk, request, user, words),
-        Form::SaveDraft => return save_draft(desk, request, user, words),
-        Form::SendBack => {
-            let sheet = sheet(form)?;
-            let redirect = format!("/sheet?{}", query(&sheet));
-            (Action::SendBack { sheet, reason: reason() }, redirect)
-        }
-        Form::Accept => {
-            let code = form.get("code").to_owned();
-            (Action::Accept { sheet: sheet(form)?, code, reason: reason() }, "/close".to_owned())
-        }
-        Form::AcceptFinding => (desk.finding_acceptance(form, reason())?, "/close".to_owned()),
-        Form::AcceptMissing => {
-            (Action::AcceptMissing { sheets: ticked(desk, form)?, reason: reason() }, "/close".to_owned())
-        }
-        Form::AddStations => {
-            let definition = desk.night.definition().ok_or(Error::NotSetUp)?;
-            match additional_stations(form.get("stations"), &definition.election, &definition.stations, words) {
-                Ok(stations) => (Action::AddStations { stations }, "/stations".to_owned()),
-                Err(errors) => {
-                    let ctx = Context { desk, request, words, person: user, fields: form };
-                    return Ok(Response { status: 422, ..views::stations(&ctx, None, errors)? });
+/// A form that a signed-in user submitted.
+pub(super) struct Submission<'a> {
+    pub desk: &'a mut Desk,
+    pub request: &'a Request,
+    pub words: &'a Words,
+    pub user: &'a Person,
+}
+
+impl Submission<'_> {
+    /// Performs the action of the form, or shows the form again with its errors.
+    pub(super) fn submit(&mut self, kind: Form) -> Result<Response, Failure> {
+        let (form, user, words) = (&self.request.form, self.user, self.words);
+        authorize(self.desk, kind, form, user)?;
+        let reason = || form.get("reason").trim().to_owned();
+        let (action, redirect) = match kind {
+            Form::Setup => return self.set_up(),
+            Form::AddPerson => {
+                let role =
+                    Role::ALL.into_iter().find(|role| role.name() == form.get("role")).ok_or(Error::InvalidPeople)?;
+                let person =
+                    person(self.desk.night.people().len(), form.get("name"), role).ok_or(Error::InvalidPeople)?;
+                (Action::AddPerson(person), "/people".to_owned())
+            }
+            Form::Slips => return issue_slips(self.desk, self.request),
+            Form::Receive => {
+                let contests = form.all("contest").map(|contest| Id::new(contest).map_err(|_| Error::UnknownSheet));
+                let station = station(self.desk.definition()?, form.get("station"))?.id.clone();
+                let key = if reason().is_empty() { "done" } else { "again" };
+                let redirect = format!("/receive?{key}={}", percent_encode(station.as_str()));
+                (Action::Receive { station, contests: contests.collect::<Result<_, _>>()?, reason: reason() }, redirect)
+            }
+            Form::Type => return self.save_entry(),
+            Form::SaveDraft => return self.save_draft(),
+            Form::SendBack => {
+                let sheet = sheet(form)?;
+                let redirect = format!("/sheet?{}", query(&sheet));
+                (Action::SendBack { sheet, reason: reason() }, redirect)
+            }
+            Form::Accept => {
+                let code = form.get("code").to_owned();
+                (Action::Accept { sheet: sheet(form)?, code, reason: reason() }, "/close".to_owned())
+            }
+            Form::AcceptFinding => (self.desk.finding_acceptance(form, reason())?, "/close".to_owned()),
+            Form::AcceptMissing => {
+                (Action::AcceptMissing { sheets: ticked(self.desk, form)?, reason: reason() }, "/close".to_owned())
+            }
+            Form::AddStations => {
+                let definition = self.desk.definition()?;
+                match additional_stations(form.get("stations"), &definition.election, &definition.stations, words) {
+                    Ok(stations) => (Action::AddStations { stations }, "/stations".to_owned()),
+                    Err(errors) => return unprocessable(views::stations(&self.context(), errors)),
                 }
             }
-        }
-        Form::RemoveStation => {
-            let station = station(desk.night.definition().ok_or(Error::NotSetUp)?, form.get("station"))?;
-            (Action::RemoveStation { station: station.id.clone(), reason: reason() }, "/stations".to_owned())
-        }
-        Form::Decide => (desk.check_decision(decision(form)?)?, "/close".to_owned()),
-        Form::Close => (Action::Close, "/close".to_owned()),
-        Form::Reopen => (Action::Reopen { reason: reason() }, "/".to_owned()),
-        Form::Certify => {
-            let blockers = desk.certify(&user.id, &request_id(request)?, words.language())?;
-            if blockers.is_empty() {
-                return Ok(Response::redirect("/close#result"));
+            Form::RemoveStation => {
+                let station = station(self.desk.definition()?, form.get("station"))?;
+                (Action::RemoveStation { station: station.id.clone(), reason: reason() }, "/stations".to_owned())
             }
-            let ctx = Context { desk, request, words, person: user, fields: form };
-            return Ok(Response { status: 422, ..views::close(&ctx, None, blockers)? });
-        }
-        Form::Correct => {
-            let correction = correction(desk, form)?;
-            desk.night.decide(&user.id, desk.store.now()?, Action::Correct(correction.clone()))?;
-            if let Some(warnings) = unseen_warnings(&desk.night.correction_anomalies(&correction), form, desk, words) {
-                let ctx = Context { desk, request, words, person: user, fields: form };
-                return Ok(Response { status: 422, ..views::correct(&ctx, None, warnings)? });
+            Form::Decide => (self.desk.check_decision(decision(form)?)?, "/close".to_owned()),
+            Form::Close => (Action::Close, "/close".to_owned()),
+            Form::Reopen => (Action::Reopen { reason: reason() }, "/".to_owned()),
+            Form::Certify => {
+                let blockers = self.desk.certify(&user.id, &request_id(form)?, words.language())?;
+                if blockers.is_empty() {
+                    return Ok(Response::redirect("/close#result"));
+                }
+                return unprocessable(views::close(&self.context(), blockers));
             }
-            (Action::Correct(correction), "/correct".to_owned())
+            Form::Correct => {
+                let correction = correction(self.desk, form)?;
+                self.desk.decide(&user.id, Action::Correct(correction.clone()))?;
+                if let Some(warnings) =
+                    unseen_warnings(&self.desk.night.correction_anomalies(&correction), form, self.desk, words)
+                {
+                    return unprocessable(views::correct(&self.context(), warnings));
+                }
+                (Action::Correct(correction), "/correct".to_owned())
+            }
+            Form::Withdraw => (Action::Withdraw(listed_correction(self.desk, form)?), "/correct".to_owned()),
+            Form::Confirm => (Action::Confirm(listed_correction(self.desk, form)?), "/correct".to_owned()),
+            Form::Reject => (
+                Action::Reject { correction: listed_correction(self.desk, form)?, reason: reason() },
+                "/correct".to_owned(),
+            ),
+            Form::Sign => {
+                self.desk.sign(form.get("key"), form.get("digest"))?;
+                return Ok(Response::redirect("/close#signatures"));
+            }
+        };
+        self.desk.perform(&user.id, &request_id(form)?, action)?;
+        Ok(Response::redirect(redirect))
+    }
+
+    /// Validates the setup form and shows the review page. Saves the setup once the chair has confirmed it.
+    fn set_up(&mut self) -> Result<Response, Failure> {
+        let (form, words) = (&self.request.form, self.words);
+        let request_id = request_id(form)?;
+        if self.desk.store.has_request(&request_id)? {
+            return Ok(Response::redirect("/people"));
         }
-        Form::Withdraw => (Action::Withdraw(listed_correction(desk, form)?), "/correct".to_owned()),
-        Form::Confirm => (Action::Confirm(listed_correction(desk, form)?), "/correct".to_owned()),
-        Form::Reject => {
-            (Action::Reject { correction: listed_correction(desk, form)?, reason: reason() }, "/correct".to_owned())
+        if form.get("checked") == "no" {
+            return views::setup(&self.context(), Vec::new());
         }
-        Form::Sign => {
-            desk.sign(form.get("key"), form.get("digest"))?;
-            return Ok(Response::redirect("/close#signatures"));
+        let people = people(form);
+        if people.len() < 3 {
+            return Err(Error::InvalidPeople.into());
         }
-    };
-    desk.perform(&user.id, &request_id(request)?, action)?;
-    Ok(Response::redirect(redirect))
+        let (files, definition) = if views::is_made_by_hand(self.desk)? {
+            (None, folder::read(&self.desk.folder)?)
+        } else {
+            let errors = errors(form, words);
+            if !errors.is_empty() {
+                return unprocessable(views::setup(&self.context(), errors));
+            }
+            let files = election(form, words)?.files_signed_by(&signatories(form));
+            match folder::load_from_texts(&files) {
+                Ok(definition) => {
+                    let errors = unsupported_contests(&definition.election, form, words);
+                    if !errors.is_empty() {
+                        return unprocessable(views::setup(&self.context(), errors));
+                    }
+                    (Some(files), definition)
+                }
+                // A position in the generated file means nothing to the user.
+                Err(FolderError::Election(error)) => {
+                    let error = error.message_in(words.language()).to_owned();
+                    return unprocessable(views::setup(&self.context(), vec![error]));
+                }
+                Err(other) => return Err(other.into()),
+            }
+        };
+        if form.get("checked") != "yes" {
+            let warnings = suspicious_stations(&definition.stations, words);
+            let toml = files.iter().flatten().find(|(name, _)| name == "election.toml");
+            let announced = toml.and_then(|(name, toml)| announced_commission(name, toml.as_bytes()).ok()?);
+            let review = Review::new(self.context().frame(), &definition, &people, warnings, form);
+            return html(&review.signed_by(announced.as_ref().map(|one| &one.commission)));
+        }
+        let action = Action::SetUp { definition: Box::new(definition), people };
+        // Validate first, so that an election in progress is not overwritten.
+        self.desk.decide(&self.user.id, action.clone())?;
+        if let Some(files) = files {
+            let fields: Vec<_> =
+                form.0.iter().filter(|(name, _)| !matches!(name.as_str(), "request" | "checked")).collect();
+            self.desk.store.save_setup(&serde_json::json!(fields).to_string())?;
+            folder::put(&self.desk.folder, &files)?;
+        }
+        self.desk.store.revoke_all_except(&self.user.id)?;
+        self.desk.perform(&self.user.id, &request_id, action)?;
+        Ok(Response::redirect("/people"))
+    }
+
+    /// Saves an entry. If it has anomalies, first asks the typist to confirm it.
+    fn save_entry(&mut self) -> Result<Response, Failure> {
+        let form = &self.request.form;
+        let sheet = sheet(form)?;
+        let figures = figures(form).map_err(Error::InvalidFigure)?;
+        let paper = form.get("paper").parse().map_err(|_| Error::StalePaper)?;
+        let action = Action::Enter { sheet: sheet.clone(), paper, figures };
+        let request_id = request_id(form)?;
+        if !self.desk.store.has_request(&request_id)? {
+            // Report a missing line before any anomaly.
+            self.desk.decide(&self.user.id, action.clone())?;
+            if let Some((text, seen)) =
+                unseen_warnings(&anomalies(self.desk, &sheet, form, true), form, self.desk, self.words)
+            {
+                let draft = Draft { typed: form, text, seen };
+                return unprocessable(views::entry_form(&self.context(), &sheet, draft));
+            }
+        }
+        self.desk.perform(&self.user.id, &request_id, action)?;
+        Ok(Response::redirect(format!("/?done={}", percent_encode(sheet.station.as_str()))))
+    }
+
+    /// Saves a draft and returns the warnings about it.
+    fn save_draft(&self) -> Result<Response, Failure> {
+        let form = &self.request.form;
+        let sheet = sheet(form)?;
+        if let (Ok(paper), true) = (form.get("paper").parse(), self.desk.night.can_type(&self.user.id, &sheet)) {
+            let typed = serde_json::json!(typed_lines(form)).to_string();
+            self.desk.store.save_draft(&self.user.id, &sheet, paper, &typed)?;
+        }
+        let anomalies = anomalies(self.desk, &sheet, form, false);
+        Ok(Response::new(200, TEXT, self.words.anomalies(&anomalies, &self.desk.night).join("\n")))
+    }
+
+    /// Returns the context for showing the form again.
+    fn context(&self) -> Context<'_> {
+        Context { fields: &self.request.form, ..Context::new(self.desk, self.request, self.words, self.user) }
+    }
+}
+
+/// Gives a page the status of a rejected form.
+fn unprocessable(page: Result<Response, Failure>) -> Result<Response, Failure> {
+    Ok(Response { status: 422, ..page? })
 }
 
 /// Returns the missing protocols that the chair ticked, or all of them.
@@ -167,8 +271,7 @@ fn correction(desk: &Desk, form: &Fields) -> Result<Correction, Error> {
 fn listed_correction(desk: &Desk, form: &Fields) -> Result<Correction, Error> {
     let found = form.get("number").parse().ok().and_then(|at: usize| desk.night.corrections().get(at));
     // The list may have changed since the page was rendered.
-    let new = |found: &Correction| found.new.map_or_default(|new| new.to_string());
-    let found = found.map(|found| &found.correction).filter(|found| new(found) == form.get("new"));
+    let found = found.map(|found| &found.correction).filter(|found| figure(found.new) == form.get("new"));
     found.cloned().ok_or(Error::StaleCorrection)
 }
 
@@ -199,12 +302,6 @@ fn decision(form: &Fields) -> Result<Action, Error> {
     })
 }
 
-/// Returns the form's request ID. A form without one gets a new ID, so it is never treated as a repeat.
-fn request_id(request: &Request) -> Result<String, Failure> {
-    let request_id = request.form.get("request");
-    Ok(if request_id.is_empty() { new_secret()? } else { request_id.to_owned() })
-}
-
 /// Issues new codes to one person or to everybody, and ends their sessions except the current one.
 fn issue_slips(desk: &mut Desk, request: &Request) -> Result<Response, Failure> {
     let wanted = request.form.get("person");
@@ -224,67 +321,6 @@ fn issue_slips(desk: &mut Desk, request: &Request) -> Result<Response, Failure> 
     Ok(Response::redirect("/slips"))
 }
 
-/// Validates the setup form and shows the review page. Saves the setup once the chair has confirmed it.
-fn set_up(desk: &mut Desk, request: &Request, user: &Person, words: &Words) -> Result<Response, Failure> {
-    let (form, folder, request_id) = (&request.form, desk.folder.clone(), request_id(request)?);
-    if desk.store.has_request(&request_id)? {
-        return Ok(Response::redirect("/people"));
-    }
-    let ctx = Context { desk, request, words, person: user, fields: form };
-    if form.get("checked") == "no" {
-        return views::setup(&ctx, None, Vec::new());
-    }
-    let people = people(form);
-    if people.len() < 3 {
-        return Err(Error::InvalidPeople.into());
-    }
-    let (files, definition) = if views::is_made_by_hand(desk)? {
-        (None, folder::read(&folder)?)
-    } else {
-        let errors = errors(form, words);
-        if !errors.is_empty() {
-            return Ok(Response { status: 422, ..views::setup(&ctx, None, errors)? });
-        }
-        let files = election(form, words)?.files_signed_by(&signatories(form));
-        match folder::load_from_texts(&files) {
-            Ok(definition) => {
-                let errors = unsupported_contests(&definition.election, form, words);
-                if !errors.is_empty() {
-                    return Ok(Response { status: 422, ..views::setup(&ctx, None, errors)? });
-                }
-                (Some(files), definition)
-            }
-            // A position in the generated file means nothing to the user.
-            Err(FolderError::Election(error)) => {
-                let error = error.message_in(words.language()).to_owned();
-                return Ok(Response { status: 422, ..views::setup(&ctx, None, vec![error])? });
-            }
-            Err(other) => return Err(other.into()),
-        }
-    };
-    if form.get("checked") != "yes" {
-        let warnings = suspicious_stations(&definition.stations, words);
-        let frame = frame(desk, request, words, Some(user), None);
-        let toml = files.iter().flatten().find(|(name, _)| name == "election.toml");
-        let announced = toml.and_then(|(name, toml)| announced_commission(name, toml.as_bytes()).ok()?);
-        let review = Review::new(frame, &definition, &people, warnings, form);
-        return html(&review.signed_by(announced.as_ref().map(|one| &one.commission)));
-    }
-    let action = Action::SetUp { definition: Box::new(definition), people };
-    // Validate first, so that an election in progress is not overwritten.
-    desk.night.decide(&user.id, desk.store.now()?, action.clone())?;
-    if let Some(files) = files {
-        let fields: Vec<_> =
-            form.0.iter().filter(|(name, _)| !matches!(name.as_str(), "request" | "checked")).collect();
-        let typed = serde_json::to_string(&fields).map_err(|error| Failure::Other(Message::same(error.to_string())))?;
-        desk.store.save_setup(&typed)?;
-        folder::put(&folder, &files)?;
-    }
-    desk.store.revoke_all_except(&user.id)?;
-    desk.perform(&user.id, &request_id, action)?;
-    Ok(Response::redirect("/people"))
-}
-
 /// Returns the warnings and their digests, unless the user has already seen all of them.
 fn unseen_warnings(anomalies: &[Anomaly], form: &Fields, desk: &Desk, words: &Words) -> Option<(String, String)> {
     let digest = |anomaly: &Anomaly| sha256(format!("{anomaly:?}").as_bytes()).get(..12).unwrap_or_default().to_owned();
@@ -293,46 +329,13 @@ fn unseen_warnings(anomalies: &[Anomaly], form: &Fields, desk: &Desk, words: &Wo
     (!all_seen).then(|| (words.anomalies(anomalies, &desk.night).join("\n"), now.join(" ")))
 }
 
-/// Saves an entry. If it has anomalies, first asks the typist to confirm it.
-fn save_entry(desk: &mut Desk, request: &Request, user: &Person, words: &Words) -> Result<Response, Failure> {
-    let (sheet, form) = (sheet(&request.form)?, &request.form);
-    let figures = figures(form).map_err(Error::InvalidFigure)?;
-    let paper = form.get("paper").parse().map_err(|_| Error::StalePaper)?;
-    let action = Action::Enter { sheet: sheet.clone(), paper, figures };
-    let request_id = request_id(request)?;
-    if !desk.store.has_request(&request_id)? {
-        // Report a missing line before any anomaly.
-        desk.night.decide(&user.id, desk.store.now()?, action.clone())?;
-        if let Some((text, seen)) = unseen_warnings(&anomalies(desk, &sheet, form, true), form, desk, words) {
-            let ctx = Context { desk, request, words, person: user, fields: form };
-            let draft = Draft { typed: form, text, seen };
-            return Ok(Response { status: 422, ..views::entry_form(&ctx, &sheet, draft, None)? });
-        }
-    }
-    desk.perform(&user.id, &request_id, action)?;
-    Ok(Response::redirect(format!("/?done={}", percent_encode(sheet.station.as_str()))))
-}
-
-/// Saves a draft and returns the warnings about it.
-fn save_draft(desk: &Desk, request: &Request, user: &Person, words: &Words) -> Result<Response, Failure> {
-    let sheet = sheet(&request.form)?;
-    if let (Ok(paper), true) = (request.form.get("paper").parse(), desk.night.can_type(&user.id, &sheet)) {
-        let typed = serde_json::to_string(&typed_lines(&request.form))
-            .map_err(|error| Failure::Other(Message::same(error.to_string())))?;
-        desk.store.save_draft(&user.id, &sheet, paper, &typed)?;
-    }
-    let anomalies = anomalies(desk, &sheet, &request.form, false);
-    Ok(Response::new(200, TEXT, words.anomalies(&anomalies, &desk.night).join("\n")))
-}
-
 /// Returns the anomalies in an entry. A third entry is checked only for empty lines, so that the other entries stay
 /// hidden.
-fn anomalies(desk: &Desk, sheet: &SheetId, form: &Fields, whole: bool) -> Vec<Anomaly> {
+fn anomalies(desk: &Desk, sheet: &SheetId, form: &Fields, is_complete: bool) -> Vec<Anomaly> {
     let Ok(figures) = figures(form) else { return Vec::new() };
-    let state = desk.night.sheets().get(sheet).map(crate::night::Sheet::state);
-    if state != Some(State::Differs) {
-        return desk.night.anomalies(sheet, &figures, whole);
+    if desk.night.state(sheet) != State::Differs {
+        return desk.night.anomalies(sheet, &figures, is_complete);
     }
-    let lines = desk.night.lines_to_type(sheet).into_iter().filter(|line| whole && !figures.contains_key(line));
+    let lines = desk.night.lines_to_type(sheet).into_iter().filter(|line| is_complete && !figures.contains_key(line));
     lines.filter_map(|line| Account::from_name(&line)).map(Anomaly::NoFigure).collect()
 }

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use jiff::civil::Date;
 use saylau_i18n::tr;
 use saylau_job::{ElectionSetup, NewContest, NewMember, NewOption, NewStation, Signatories};
 use saylau_tally::election::Election;
@@ -12,7 +11,7 @@ use saylau_tally::{Kind, law};
 use crate::folder;
 use crate::night::{Error, Person, Role, Station};
 use crate::pages::Fields;
-use crate::program::desk::{CHAIR, Failure};
+use crate::program::desk::CHAIR;
 use crate::words::{KINDS, Words};
 
 /// The numbers of the contests in the form.
@@ -57,38 +56,37 @@ fn new_station(cells: Vec<String>) -> NewStation {
     NewStation { id, name, voters, constituency }
 }
 
-/// Parses the election from the form.
-pub(super) fn election(form: &Fields, words: &Words) -> Result<ElectionSetup, Failure> {
-    let date: Date = form.get("date").parse().map_err(|_| Error::InvalidDate)?;
-    let title = form.get("title").trim().to_owned();
-    let contest = |number: usize| {
-        let kind = form.get(&format!("kind{number}"));
-        let (known, seats) = match kind {
-            // No built-in law covers akims, so the most votes win.
-            "akim" => (Kind::Custom, Some(1)),
-            SEVERAL => (Kind::Custom, seats(form, number)),
-            LISTS => (Kind::Maslikhat, seats(form, number)),
-            _ => (*Kind::OF_ELECTION.iter().find(|known| known.name() == kind)?, None),
-        };
-        let options: Vec<_> = rows(form.get(&format!("ballot{number}"))).map(|(_, cells)| option(cells)).collect();
-        let name = match kind {
-            "custom" | SEVERAL => title.clone(),
-            "akim" => tr!(words, "desk-akim"),
-            kind => words.message(KINDS.iter().find(|(name, _)| *name == kind)?.1),
-        };
-        let contest = NewContest { kind: known, title: name, options, seats };
-        (!contest.options.is_empty()).then_some(contest)
+/// Parses the contest with this number. Returns `None` if its ballot paper is empty or its type is unknown.
+fn contest(form: &Fields, number: usize, words: &Words) -> Option<NewContest> {
+    let kind = form.get(&format!("kind{number}"));
+    let (known, seats) = match kind {
+        // No built-in law covers akims, so the most votes win.
+        "akim" => (Kind::Custom, Some(1)),
+        SEVERAL => (Kind::Custom, seats(form, number)),
+        LISTS => (Kind::Maslikhat, seats(form, number)),
+        _ => (*Kind::OF_ELECTION.iter().find(|known| known.name() == kind)?, None),
     };
+    let options: Vec<_> = rows(form.get(&format!("ballot{number}"))).map(|(_, cells)| option(cells)).collect();
+    let title = match kind {
+        "custom" | SEVERAL => form.get("title").trim().to_owned(),
+        "akim" => tr!(words, "desk-akim"),
+        kind => words.message(KINDS.iter().find(|(name, _)| *name == kind)?.1),
+    };
+    (!options.is_empty()).then_some(NewContest { kind: known, title, options, seats })
+}
+
+/// Parses the election from the form.
+pub(super) fn election(form: &Fields, words: &Words) -> Result<ElectionSetup, Error> {
     let member = |cells: Vec<String>| {
         let mut cells = cells.into_iter();
         NewMember { name: cells.next().unwrap_or_default(), key: cells.next().unwrap_or_default() }
     };
     Ok(ElectionSetup {
-        date,
-        contests: CONTESTS.filter_map(contest).collect(),
+        title: form.get("title").trim().to_owned(),
+        date: form.get("date").parse().map_err(|_| Error::InvalidDate)?,
+        contests: CONTESTS.filter_map(|number| contest(form, number, words)).collect(),
         stations: rows(form.get("stations")).map(|(_, cells)| new_station(cells)).collect(),
         commission: rows(form.get("commission")).map(|(_, cells)| member(cells)).collect(),
-        title,
     })
 }
 
@@ -139,7 +137,7 @@ pub(super) fn errors(form: &Fields, words: &Words) -> Vec<String> {
 /// Returns an error for each contest that the law of election day cannot decide.
 pub(super) fn unsupported_contests(election: &Election, form: &Fields, words: &Words) -> Vec<String> {
     let edition = law::Edition::on(election.date);
-    let numbers = CONTESTS.filter(|number| rows(form.get(&format!("ballot{number}"))).next().is_some());
+    let numbers = CONTESTS.filter(|number| contest(form, *number, words).is_some());
     let unsupported = numbers
         .zip(&election.contests)
         .filter(|(_, contest)| edition.is_some_and(|edition| law::validate_kind(contest, edition).is_err()));
@@ -196,27 +194,18 @@ pub(super) fn suspicious_stations(stations: &[Station], words: &Words) -> Vec<St
 pub(super) fn additional_stations(
     text: &str,
     election: &Election,
-    there: &[Station],
+    existing: &[Station],
     words: &Words,
 ) -> Result<Vec<Station>, Vec<String>> {
-    let known: BTreeSet<&str> = there.iter().map(|station| station.id.as_str()).collect();
-    let make = |new: NewStation| {
-        let id = Id::new(new.id).ok()?;
-        let station = folder::station(election, id, &new.name, &new.voters, &new.constituency);
-        (!station.constituencies.is_empty()).then_some(station)
-    };
+    let known: BTreeSet<&str> = existing.iter().map(|station| station.id.as_str()).collect();
     // Build a trial station to see whether the constituency is on a ballot paper.
-    let place = |constituency: &str| {
-        let new = NewStation {
-            id: "1".into(),
-            name: String::new(),
-            voters: String::new(),
-            constituency: constituency.into(),
-        };
-        make(new).is_some()
-    };
+    let place =
+        |constituency: &str| !folder::station(election, Id::nation(), "", "", constituency).constituencies.is_empty();
     let errors = check_stations(text, &known, place, words);
-    let stations: Vec<Station> = rows(text).filter_map(|(_, cells)| make(new_station(cells))).collect();
+    let station = |new: NewStation| {
+        Some(folder::station(election, Id::new(new.id).ok()?, &new.name, &new.voters, &new.constituency))
+    };
+    let stations = rows(text).filter_map(|(_, cells)| station(new_station(cells))).collect();
     if errors.is_empty() { Ok(stations) } else { Err(errors) }
 }
 

@@ -7,9 +7,9 @@ use saylau_record::result_file::result_file;
 use saylau_report::{compare, protocol_page, render_comparison};
 use saylau_tally::text::Id;
 
-use super::{Context, HTML, Notice, TEXT, frame, html, session, sheet, station};
+use super::{Context, HTML, Notice, TEXT, html, request_id, session, sheet, station};
 use crate::folder;
-use crate::night::{Action, Error, Figures, Person, SheetId};
+use crate::night::{Action, Error, Figures, Person, SheetId, Station};
 use crate::pages::board::Board;
 use crate::pages::close::{Blocker, Close};
 use crate::pages::correct::Correct;
@@ -29,17 +29,17 @@ use crate::route::Page;
 const SANDBOX: &str = "sandbox allow-scripts allow-downloads allow-modals allow-popups";
 
 /// Renders a page. If that fails or is not allowed, renders the board with the reason.
-pub(super) fn page(ctx: &Context, page: Page, notice: Option<Notice>) -> Result<Response, Failure> {
+pub(super) fn page(ctx: &Context, page: Page) -> Result<Response, Failure> {
     if ctx.desk.night.definition().is_none() {
-        return setup(ctx, notice, Vec::new());
+        return setup(ctx, Vec::new());
     }
-    try_page(ctx, page, notice).or_else(|failure| {
+    try_page(ctx, page).or_else(|failure| {
         let status = if matches!(failure, Failure::Refused(_)) { 200 } else { 500 };
-        Ok(Response { status, ..board(ctx, Some(Notice::error(&failure, ctx.words)))? })
+        Ok(Response { status, ..board(&ctx.with_error(&failure))? })
     })
 }
 
-fn try_page(ctx: &Context, page: Page, notice: Option<Notice>) -> Result<Response, Failure> {
+fn try_page(ctx: &Context, page: Page) -> Result<Response, Failure> {
     let night = &ctx.desk.night;
     if ctx.person.role < page.min_role() {
         return Err(Error::Forbidden.into());
@@ -48,59 +48,57 @@ fn try_page(ctx: &Context, page: Page, notice: Option<Notice>) -> Result<Respons
         night.check_signable()?;
     }
     match page {
-        Page::Board => board(ctx, notice),
+        Page::Board => board(ctx),
         Page::Count => {
             let count = ctx.desk.count(Audience::Commission, ctx.words);
-            html(&CountPage { frame: page_frame(ctx, notice), count })
+            html(&CountPage { frame: ctx.frame(), count })
         }
-        Page::Receive => receive(ctx, notice),
-        Page::Type => typing(ctx, notice),
+        Page::Receive => {
+            let (station, frame) = requested_station(ctx)?;
+            html(&Receive::new(frame, night, station, new_secret()?))
+        }
+        Page::Type => typing(ctx),
         Page::Sheet => {
             let sheet = sheet(ctx.fields)?;
-            let page = SheetPage::new(page_frame(ctx, notice), night, &sheet, new_secret()?, ctx.desk.store.now()?);
+            let page = SheetPage::new(ctx.frame(), night, &sheet, new_secret()?, ctx.desk.store.now()?);
             html(&page.ok_or(Error::UnknownSheet)?)
         }
-        Page::Setup if !night.has_papers() => setup(ctx, notice, Vec::new()),
+        Page::Setup if !night.has_papers() => setup(ctx, Vec::new()),
         Page::Setup => Err(Error::AlreadySetUp.into()),
-        Page::Stations => stations(ctx, notice, Vec::new()),
+        Page::Stations => stations(ctx, Vec::new()),
         Page::Blank => {
-            let definition = night.definition().ok_or(Error::NotSetUp)?;
+            let definition = ctx.desk.definition()?;
             let only = station(definition, ctx.fields.get("station")).map(|station| &station.id).ok();
-            let page = Blank::new(page_frame(ctx, notice), definition, |one| only.is_none_or(|only| *only == one.id));
-            html(&page)
+            html(&Blank::new(ctx.frame(), definition, |one| only.is_none_or(|only| *only == one.id)))
         }
-        Page::Close => close(ctx, notice, ctx.desk.open_questions(ctx.fields, ctx.words.language())),
-        Page::Correct => correct(ctx, notice, Default::default()),
+        Page::Close => close(ctx, ctx.desk.open_questions(ctx.fields, ctx.words.language())),
+        Page::Correct => correct(ctx, Default::default()),
         Page::Protocol => {
-            let page = protocol_page(&ctx.desk.result(night.records().len()), ctx.words.language())?;
+            let page = protocol_page(&ctx.desk.last_result_folder(), ctx.words.language())?;
             Ok(Response { policy: SANDBOX, ..Response::new(200, HTML, page) })
         }
-        Page::People => people(ctx, notice, &[]),
+        Page::People => people(ctx, &[]),
         Page::Slips => match &ctx.desk.slips {
-            Some((issuer, slips)) if session(ctx.desk, ctx.request).as_ref() == Some(issuer) => {
-                people(ctx, notice, slips)
+            Some((issuer, slips)) if session(ctx.desk, ctx.request).as_ref() == Some(issuer) => people(ctx, slips),
+            _ => {
+                let gone = Notice { text: tr!(ctx.words, "desk-slips-gone"), is_error: false };
+                people(&Context { notice: ctx.notice.clone().or(Some(gone)), ..*ctx }, &[])
             }
-            _ => people(ctx, notice.or(Some(Notice { text: tr!(ctx.words, "desk-slips-gone"), is_error: false })), &[]),
         },
         Page::Log => {
             let events = ctx.desk.store.events()?;
-            html(&Log::new(page_frame(ctx, notice), night, &events))
+            html(&Log::new(ctx.frame(), night, &events))
         }
         Page::Pdf => Ok(Response::new(200, "application/pdf", ctx.desk.protocol(ctx.words.language())?)),
         Page::Changes if night.records().len() < 2 => Err(Error::NoEarlierResult.into()),
         Page::Changes => {
             let results = night.records().len();
             let both = compare(&ctx.desk.result(results - 1), &ctx.desk.result(results))?;
-            let text = render_comparison(&both, ctx.words.language());
-            Ok(Response::new(200, TEXT, text))
+            Ok(Response::new(200, TEXT, render_comparison(&both, ctx.words.language())))
         }
         Page::Result(name) => Ok(result_file_response(ctx, name)),
         Page::Unknown => Ok(not_found(ctx)),
     }
-}
-
-fn page_frame<'a>(ctx: &Context<'a>, notice: Option<Notice>) -> Frame<'a> {
-    frame(ctx.desk, ctx.request, ctx.words, Some(ctx.person), notice)
 }
 
 fn not_found(ctx: &Context) -> Response {
@@ -113,7 +111,7 @@ pub(super) fn is_made_by_hand(desk: &Desk) -> Result<bool, Failure> {
 }
 
 /// Renders the setup form with the submitted or the saved input.
-pub(super) fn setup(ctx: &Context, notice: Option<Notice>, errors: Vec<String>) -> Result<Response, Failure> {
+pub(super) fn setup(ctx: &Context, errors: Vec<String>) -> Result<Response, Failure> {
     let desk = ctx.desk;
     let mut typed = Fields(ctx.fields.0.clone());
     if !typed.has("title") && desk.night.definition().is_some() {
@@ -123,79 +121,59 @@ pub(super) fn setup(ctx: &Context, notice: Option<Notice>, errors: Vec<String>) 
     if typed.get("date").is_empty() {
         typed.0.push(("date".to_owned(), desk.store.now()?.date().to_string()));
     }
-    let (request_id, known) = (new_secret()?, is_made_by_hand(desk)?);
-    let page = Setup { frame: page_frame(ctx, notice), request_id, known, typed, errors };
-    html(&page)
+    html(&Setup { frame: ctx.frame(), request_id: new_secret()?, known: is_made_by_hand(desk)?, typed, errors })
 }
 
 /// Renders the Stations page with the errors in the submitted stations.
-pub(super) fn stations(ctx: &Context, notice: Option<Notice>, errors: Vec<String>) -> Result<Response, Failure> {
-    let (typed, request_id) = (ctx.fields.get("stations"), request_ids()?);
-    let page = Stations::new(page_frame(ctx, notice), &ctx.desk.night, typed, errors, request_id);
-    html(&page)
+pub(super) fn stations(ctx: &Context, errors: Vec<String>) -> Result<Response, Failure> {
+    html(&Stations::new(ctx.frame(), &ctx.desk.night, ctx.fields.get("stations"), errors, request_ids()?))
 }
 
-fn board(ctx: &Context, notice: Option<Notice>) -> Result<Response, Failure> {
-    let page = Board::new(page_frame(ctx, notice), &ctx.desk.night, ctx.person, ctx.fields);
-    html(&page)
+fn board(ctx: &Context) -> Result<Response, Failure> {
+    html(&Board::new(ctx.frame(), &ctx.desk.night, ctx.person, ctx.fields))
 }
 
-fn receive(ctx: &Context, notice: Option<Notice>) -> Result<Response, Failure> {
-    let definition = ctx.desk.night.definition().ok_or(Error::NotSetUp)?;
+/// Finds the station that the user asked for. If the number is unknown, the returned frame says so.
+fn requested_station<'a>(ctx: &Context<'a>) -> Result<(Option<&'a Station>, Frame<'a>), Error> {
     let number = ctx.fields.get("station");
-    let (station, notice) = match station(definition, number) {
-        Ok(station) => (Some(station), notice),
-        Err(_) if number.is_empty() => (None, notice),
-        Err(error) => (None, Some(Notice::error(&error.into(), ctx.words))),
-    };
-    let page = Receive::new(page_frame(ctx, notice), &ctx.desk.night, station, new_secret()?);
-    html(&page)
+    Ok(match station(ctx.desk.definition()?, number) {
+        Err(error) if !number.is_empty() => (None, ctx.with_error(&error.into()).frame()),
+        found => (found.ok(), ctx.frame()),
+    })
 }
 
 /// Renders the entry form for a station, or a choice if several of its sheets need an entry.
-fn typing(ctx: &Context, notice: Option<Notice>) -> Result<Response, Failure> {
+fn typing(ctx: &Context) -> Result<Response, Failure> {
     let night = &ctx.desk.night;
-    let definition = night.definition().ok_or(Error::NotSetUp)?;
+    let definition = ctx.desk.definition()?;
     let station = station(definition, ctx.fields.get("station"))?;
     let contest = ctx.fields.get("contest");
     let sheets = definition.contests_at(station).filter(|one| contest.is_empty() || one.id.as_str() == contest);
-    let sheets = sheets.map(|one| SheetId { station: station.id.clone(), contest: one.id.clone() });
+    let sheets = sheets.map(|one| SheetId::new(&station.id, &one.id));
     let (waiting, others): (Vec<SheetId>, Vec<SheetId>) =
         sheets.partition(|sheet| night.can_type(&ctx.person.id, sheet));
     match (waiting.as_slice(), others.first()) {
         ([sheet], _) => {
             let saved_input = saved_input(ctx, sheet)?;
-            entry_form(ctx, sheet, Draft { typed: &saved_input, text: String::new(), seen: String::new() }, notice)
+            entry_form(ctx, sheet, Draft { typed: &saved_input, text: String::new(), seen: String::new() })
         }
         ([], None) => Err(Error::UnknownSheet.into()),
+        ([], Some(_)) if ctx.notice.is_some() => board(ctx),
         // Validate an empty entry to find out why the user cannot type this sheet.
-        ([], Some(_)) if notice.is_some() => board(ctx, notice),
         ([], Some(other)) => {
             let paper = night.sheets().get(other).map_or(0, |sheet| sheet.papers.len());
             let empty_entry = Action::Enter { sheet: other.clone(), paper, figures: Figures::new() };
             let why = night.decide(&ctx.person.id, ctx.desk.store.now()?, empty_entry).err();
             Err(why.unwrap_or(Error::NotReceived).into())
         }
-        (several, _) => {
-            let page = Choose::new(page_frame(ctx, notice), night, station, several);
-            html(&page)
-        }
+        (several, _) => html(&Choose::new(ctx.frame(), night, station, several)),
     }
 }
 
 /// Renders the entry form with earlier input.
-pub(super) fn entry_form(
-    ctx: &Context,
-    sheet: &SheetId,
-    draft: Draft,
-    notice: Option<Notice>,
-) -> Result<Response, Failure> {
+pub(super) fn entry_form(ctx: &Context, sheet: &SheetId, draft: Draft) -> Result<Response, Failure> {
     // Reuse the request ID, so that the entry counts once even if a response was lost.
-    let request_id = match ctx.fields.get("request") {
-        "" => new_secret()?,
-        request_id => request_id.to_owned(),
-    };
-    let page = EntryForm::new(page_frame(ctx, notice), &ctx.desk.night, sheet, draft, request_id);
+    let page = EntryForm::new(ctx.frame(), &ctx.desk.night, sheet, draft, request_id(ctx.fields)?);
     html(&page.ok_or(Error::UnknownSheet)?)
 }
 
@@ -222,53 +200,42 @@ fn request_ids() -> Result<impl Fn() -> String, Failure> {
 }
 
 /// Renders the Close page.
-pub(super) fn close(ctx: &Context, notice: Option<Notice>, blockers: Vec<Blocker>) -> Result<Response, Failure> {
+pub(super) fn close(ctx: &Context, blockers: Vec<Blocker>) -> Result<Response, Failure> {
     let desk = ctx.desk;
     let (count, warnings) = desk.count_with_warnings(ctx.words);
-    let result = (blockers, desk.last_result());
-    let page = Close::new(page_frame(ctx, notice), &desk.night, warnings, result, ctx.fields, request_ids()?);
+    let page = Close::new(ctx.frame(), &desk.night, warnings, blockers, desk.last_result(), ctx.fields, request_ids()?);
     html(
         &page.with_count(count, desk.figures_digest()).marking_void(&folder::void_decisions(&desk.folder, &desk.night)),
     )
 }
 
 /// Renders the corrections. `warnings` has the anomalies that a new one would introduce.
-pub(super) fn correct(ctx: &Context, notice: Option<Notice>, warnings: (String, String)) -> Result<Response, Failure> {
-    let definition = ctx.desk.night.definition().ok_or(Error::NotSetUp)?;
-    let number = ctx.fields.get("station");
-    let contest = match (ctx.fields.get("contest"), definition.election.contests.first()) {
+pub(super) fn correct(ctx: &Context, warnings: (String, String)) -> Result<Response, Failure> {
+    let (station, frame) = requested_station(ctx)?;
+    let contest = match (ctx.fields.get("contest"), ctx.desk.definition()?.election.contests.first()) {
         ("", Some(first)) => Some(first.id.clone()),
         (contest, _) => Id::new(contest).ok(),
     };
-    let (station, notice) = match station(definition, number) {
-        Ok(station) => (Some(station.id.clone()), notice),
-        Err(_) if number.is_empty() => (None, notice),
-        Err(error) => (None, Some(Notice::error(&error.into(), ctx.words))),
-    };
-    let sheet = station.zip(contest).map(|(station, contest)| SheetId { station, contest });
-    let request_id = request_ids()?;
-    let (night, typed) = (&ctx.desk.night, (ctx.fields, warnings));
-    let page = Correct::new(page_frame(ctx, notice), night, ctx.person, sheet.as_ref(), typed, request_id);
-    html(&page)
+    let sheet = station.zip(contest).map(|(station, contest)| SheetId::new(&station.id, &contest));
+    html(&Correct::new(frame, &ctx.desk.night, ctx.person, sheet.as_ref(), ctx.fields, warnings, request_ids()?))
 }
 
-fn people(ctx: &Context, notice: Option<Notice>, slips: &[(Person, String)]) -> Result<Response, Failure> {
+fn people(ctx: &Context, slips: &[(Person, String)]) -> Result<Response, Failure> {
     let people = ctx.desk.night.people().iter().map(|person| PersonRow::new(person, ctx.words));
-    let page = People {
-        frame: page_frame(ctx, notice),
+    html(&People {
+        frame: ctx.frame(),
         request_id: new_secret()?,
         people: people.collect(),
         slips: slips.iter().map(|(person, code)| (PersonRow::new(person, ctx.words), code.clone())).collect(),
         address: ctx.desk.address.clone(),
         may_edit_setup: !ctx.desk.night.has_papers(),
-    };
-    html(&page)
+    })
 }
 
 /// Serves a file of the last result.
 fn result_file_response(ctx: &Context, name: &str) -> Response {
     let is_plain = name.bytes().all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-'));
-    let folder = ctx.desk.result(ctx.desk.night.records().len());
+    let folder = ctx.desk.last_result_folder();
     // Open regular files only. On Windows, `con` is the console in every folder, and reading it blocks.
     let Some(Ok(bytes)) = is_plain.then(|| result_file(&folder.join(name))) else { return not_found(ctx) };
     let kind = match name.rsplit('.').next() {
