@@ -24,7 +24,7 @@ Examples:
 Votes on the same day count as one sitting. The lists do not show whether an absence was justified. The exit code is 3 if it cannot be determined \
 whether a member was absent more than three times.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// Vote lists, each with its date, or folders of roll-call votes
@@ -48,8 +48,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let roll_calls = votes.iter().filter_map(|vote| Some((vote.at.date, vote.members.as_deref()?)));
     let absences = absences(roll_calls);
     print_json_or(arguments.json, &absences, || render_absences(&absences, arguments.lang.into()))?;
-    let is_undecided = absences.iter().any(|member| member.more_than_thrice().is_none());
-    Ok(if is_undecided { Exit::Undecided } else { Exit::Success })
+    Ok(Exit::undecided_if(absences.iter().any(|member| member.more_than_thrice().is_none())))
 }
 
 impl Arguments {

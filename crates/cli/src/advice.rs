@@ -17,8 +17,8 @@ pub(crate) fn shell_join(args: &[OsString]) -> String {
     args.iter().map(|arg| shell_word(Path::new(arg))).collect::<Vec<_>>().join(" ")
 }
 
-/// Returns `command` with the options that add a runoff, if the result calls for one and is not provisional.
-pub(crate) fn runoff_command(record: &Record, command: &str) -> Option<String> {
+/// Returns the command with `args` and the options that add a runoff, if the result calls for one and is not provisional.
+pub(crate) fn runoff_command(record: &Record, args: &[OsString]) -> Option<String> {
     if record.provisional {
         return None;
     }
@@ -33,22 +33,26 @@ pub(crate) fn runoff_command(record: &Record, command: &str) -> Option<String> {
             .filter(|determination| matches!(determination.outcome, Outcome::Runoff { .. }));
         runoffs.any(|determination| !has_runoff(&result.contest, &determination.constituency))
     };
-    record.results.iter().any(needs_runoff).then(|| format!("saylau {command} --second-round FILE --second-date DAY"))
+    record
+        .results
+        .iter()
+        .any(needs_runoff)
+        .then(|| format!("saylau {} --second-round FILE --second-date DAY", shell_join(args)))
 }
 
 /// Returns the command that adds late files to the election in `folder`, if it is known to lack some. `options` are
 /// appended to it.
-pub(crate) fn late_files_command(record: &Record, folder: &Path, options: &str) -> Option<String> {
+pub(crate) fn late_files_command(record: &Record, folder: &Path, options: &[OsString]) -> Option<String> {
     let incomplete = record.election.contests.iter().find(|contest| record.progress(&contest.id).is_some())?;
     let files = match incomplete.round {
         _ if incomplete.awaited_stations().next().is_some() => "--repeat-voting FILE --repeat-date DAY",
         Round::First => "FILE",
         Round::Second { .. } => "--second-round FILE",
     };
-    Some(format!("saylau certify {} {files} {options}", shell_word(folder)))
+    Some(format!("saylau certify {} {files} {}", shell_word(folder), shell_join(options)))
 }
 
-/// Returns advice on how to rerun `command` to answer the first question, if there is one.
-pub(crate) fn for_questions(questions: &[Question], command: &str) -> Option<Message> {
-    questions.first()?.advice(command)
+/// Returns advice on how to rerun the command with `args` to answer the first question, if there is one.
+pub(crate) fn for_questions(questions: &[Question], args: &[OsString]) -> Option<Message> {
+    questions.first()?.advice(&shell_join(args))
 }

@@ -20,7 +20,7 @@ use crate::{
 };
 
 /// Counts ballots and certifies elections, under the Constitution of Kazakhstan or a custom rule.
-#[derive(Debug, Parser)]
+#[derive(Parser)]
 #[command(name = "saylau", version, subcommand_required = true, arg_required_else_help = true)]
 pub(crate) struct Arguments {
     /// The number of threads; defaults to one per core. Does not affect the result
@@ -53,7 +53,7 @@ pub(crate) struct Arguments {
     pub(crate) command: Command,
 }
 
-#[derive(Debug, Subcommand)]
+#[derive(Subcommand)]
 pub(crate) enum Command {
     /// Decide an election and write the result, with a report to sign and publish
     Certify(certify::Arguments),
@@ -114,7 +114,7 @@ pub fn command_line() -> clap::Command {
 }
 
 /// An output language.
-#[derive(Clone, Copy, Debug, ValueEnum)]
+#[derive(Clone, Copy, ValueEnum)]
 pub(crate) enum Lang {
     /// Kazakh
     Kk,
@@ -152,7 +152,7 @@ impl From<Lang> for Language {
 }
 
 /// The `--lang` option.
-#[derive(Clone, Copy, Debug, clap::Args)]
+#[derive(Clone, Copy, clap::Args)]
 pub(crate) struct LangArg {
     /// The output language; defaults to the locale
     #[arg(long, value_enum, default_value_t = Lang::from_locale(), hide_default_value = true)]
@@ -166,8 +166,8 @@ impl From<LangArg> for Language {
 }
 
 /// Parses a date such as `2004-09-19` or `19.09.2004`.
-pub(crate) fn parse_date(text: &str) -> Result<Date, String> {
-    values::day(text).ok_or_else(|| "expected a date as year-month-day, such as 2004-09-19".to_owned())
+pub(crate) fn parse_date(text: &str) -> Result<Date, &'static str> {
+    values::day(text).ok_or("expected a date as year-month-day, such as 2004-09-19")
 }
 
 /// Parses a positive integer.

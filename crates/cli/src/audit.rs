@@ -5,7 +5,7 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use saylau_i18n::message::msg;
-use saylau_i18n::{Phrases, key};
+use saylau_i18n::{Words, numbers, tr};
 use saylau_job::paths::missing_output_error;
 use saylau_record::audit::frame::{Frame, Refusal, Scope};
 use saylau_record::audit::plan::Plan;
@@ -23,7 +23,7 @@ use saylau_tally::text::Id;
 use serde_json::{Value, json};
 
 use crate::arguments::{LangArg, sibling_path};
-use crate::exit::{Exit, Failure, report_written_files};
+use crate::exit::{Exit, Failure, list_paths, report_written_files};
 use crate::output::{print, print_json, stderr, stdout};
 
 const EXAMPLE: &str = "\
@@ -38,20 +38,17 @@ Publish every protocol, roll the digits of the seed in public, and recount the s
 and pass it to `saylau audit assess`. Either the outcome is confirmed, or every station is \
 recounted. The chance of confirming a wrong outcome is at most the risk limit. docs/guides/audit.md has a full example.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     #[command(subcommand)]
     command: Command,
 }
 
-#[derive(Debug, clap::Subcommand)]
+#[derive(clap::Subcommand)]
 enum Command {
     /// Show how many stations and ballots are needed to confirm the outcome
-    Plan {
-        #[command(flatten)]
-        args: AuditArgs,
-    },
+    Plan(AuditArgs),
     /// Draw the stations to recount, and write a table for their figures
     Draw {
         #[command(flatten)]
@@ -71,7 +68,7 @@ enum Command {
     },
 }
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 struct AuditArgs {
     /// The result folder
     result: PathBuf,
@@ -95,7 +92,7 @@ struct AuditArgs {
     lang: LangArg,
 }
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 struct DrawArgs {
     /// At least 24 digits, rolled with dice in public after all protocols were published
     #[arg(long, value_name = "DIGITS")]
@@ -106,7 +103,7 @@ struct DrawArgs {
 }
 
 /// A parsed risk limit and its original text.
-#[derive(Clone, Debug)]
+#[derive(Clone)]
 struct Risk {
     limit: Ratio,
     text: String,
@@ -151,7 +148,7 @@ impl AuditArgs {
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     match &arguments.command {
-        Command::Plan { args } => plan(args),
+        Command::Plan(args) => plan(args),
         Command::Draw { args, draw_args } => draw(args, draw_args),
         Command::Assess { args, counts, draw_args } => assess(args, counts, draw_args),
     }
@@ -176,7 +173,7 @@ fn plan(args: &AuditArgs) -> Result<Exit, Failure> {
     print(&render_audit_plan(&audited.record, &frame, &plan, args.limit(), lang)?)?;
     if plan.draws.is_some() {
         let command = format!("saylau audit draw {}{} --seed …", shell_word(&args.result), args.to_flags());
-        write!(stdout(), "{}\n  {command}\n", Phrases::of(lang).message(key!("audit-next")))?;
+        write!(stdout(), "{}\n  {command}\n", tr!(Words::of(lang), "audit-next"))?;
     }
     Ok(Exit::Success)
 }
@@ -185,24 +182,30 @@ fn draw(args: &AuditArgs, draw_args: &DrawArgs) -> Result<Exit, Failure> {
     let audited = load_for_audit(&args.result)?;
     let audit = Audit::new(&audited, &args.terms(draw_args), None)?;
     let (record, lang) = (&audited.record, args.lang.into());
-    let mut text = render_audit_plan(record, &audit.frame, &audit.record.plan, args.limit(), lang)?;
+    let plan = render_audit_plan(record, &audit.frame, &audit.record.plan, args.limit(), lang)?;
     if audit.needed.is_empty() {
         return Err(msg!("sample-too-large").into());
     }
     let out = ensure_audit_folder(&args.result, draw_args)?;
     let (counts, slips, terms) = (out.join(COUNTS), out.join(SLIPS), out.join(FILE));
     if counts.exists() {
-        let counts = counts.display();
-        return Err(msg!("counts-file-exists", counts).into());
+        return Err(msg!("counts-file-exists", counts = counts.display()).into());
     }
     put_files(&[
         (&counts, &audit.counts),
         (&slips, &audit_slips(record, &audit, lang)?),
         (&terms, &audit.record.to_bytes()?),
     ])?;
-    text.push_str(&render_audit_stations(record, &audit, lang));
-    let text = format!("{text}\n{}\n{}\n{}\n", counts.display(), slips.display(), terms.display());
-    report_written_files(&[counts, slips, terms], args.json.then(|| to_json(&audit)).transpose()?, &text)
+    report(args, &audit, &[counts, slips, terms], &(plan + &render_audit_stations(record, &audit, lang)))
+}
+
+/// Reports the written `files`, after `text` or with the audit record.
+fn report(args: &AuditArgs, audit: &Audit, files: &[PathBuf], text: &str) -> Result<Exit, Failure> {
+    report_written_files(
+        files,
+        args.json.then(|| to_json(audit)).transpose()?,
+        &format!("{text}\n{}", list_paths(files)),
+    )
 }
 
 /// Returns the audit record as JSON, with the station rows that still need a recount.
@@ -227,7 +230,7 @@ fn assess(args: &AuditArgs, counts: &Path, draw_args: &DrawArgs) -> Result<Exit,
         resolve_terms(args, draw_args, &record)?
     } else {
         if args.risk.is_none() {
-            writeln!(stderr(), "{}", Phrases::of(args.lang.into()).message(key!("audit-no-draw")))?;
+            writeln!(stderr(), "{}", tr!(Words::of(args.lang.into()), "audit-no-draw"))?;
         }
         args.terms(draw_args)
     };
@@ -248,10 +251,8 @@ fn assess(args: &AuditArgs, counts: &Path, draw_args: &DrawArgs) -> Result<Exit,
         fs::remove_file(&slips)?;
     }
     let written: Vec<PathBuf> = files.iter().map(|(path, _)| path.to_path_buf()).collect();
-    let names: Vec<String> = written.iter().map(|path| path.display().to_string()).collect();
-    let text = format!("{}\n{}\n", render_audit(result_record, &audit, lang), names.join("\n"));
-    report_written_files(&written, args.json.then(|| to_json(&audit)).transpose()?, &text)?;
-    Ok(if audit.record.is_confirmed() { Exit::Success } else { Exit::CheckFailed })
+    report(args, &audit, &written, &render_audit(result_record, &audit, lang))?;
+    Ok(Exit::from_check(audit.record.is_confirmed()))
 }
 
 /// Finds the audit record that the draw or the last assessment of this result wrote. Looks next to the count sheet
@@ -280,20 +281,18 @@ fn find_draw_record(
 fn resolve_terms(args: &AuditArgs, draw_args: &DrawArgs, record: &AuditRecord) -> Result<Terms, Failure> {
     let Terms { scope, risk_limit: drawn_limit, seed } = record.terms();
     if seed != draw_args.seed {
-        let seed = seed.as_str();
-        return Err(msg!("draw-seed-differs", seed).into());
+        return Err(msg!("draw-seed-differs", seed = seed.as_str()).into());
     }
     let risk_limit = args.risk.as_ref().map_or(drawn_limit, |risk| risk.limit);
     let cross_product = |left: Ratio, right: Ratio| u128::from(left.numerator()) * u128::from(right.denominator());
     if cross_product(risk_limit, drawn_limit) > cross_product(drawn_limit, risk_limit) {
-        let limit = Phrases::of(args.lang.into()).percent(drawn_limit.numerator(), drawn_limit.denominator());
+        let limit = numbers::percent(drawn_limit.numerator(), drawn_limit.denominator(), args.lang.into());
         return Err(msg!("risk-limit-raised", limit).into());
     }
-    let overrides = args.scope();
     let scope = Scope {
-        contest: overrides.contest.or(scope.contest),
-        constituency: overrides.constituency.or(scope.constituency),
-        bound: overrides.bound.or(scope.bound),
+        contest: args.contest.clone().or(scope.contest),
+        constituency: args.constituency.clone().or(scope.constituency),
+        bound: args.bound.or(scope.bound),
     };
     Ok(Terms { scope, risk_limit, seed })
 }
@@ -308,8 +307,7 @@ fn check_no_counts_lost(path: &Path, audit: &Audit, audited: &Audited) -> Result
     if old.is_ok_and(|old| old.iter().all(|(station, found)| new.get(station) == Some(found))) {
         return Ok(());
     }
-    let path = path.display();
-    Err(msg!("counts-file-differs", path).into())
+    Err(msg!("counts-file-differs", path = path.display()).into())
 }
 
 /// Returns the audit folder, creating it if necessary.
@@ -321,8 +319,7 @@ fn ensure_audit_folder(result: &Path, draw_args: &DrawArgs) -> Result<PathBuf, F
         return Err(msg!("output-inside-result").into());
     }
     if out.join(signatures::FOLDER).exists() {
-        let out = out.display();
-        return Err(msg!("audit-is-signed", out).into());
+        return Err(msg!("audit-is-signed", out = out.display()).into());
     }
     if !out.exists() {
         fs::create_dir(&out).map_err(access_error)?;

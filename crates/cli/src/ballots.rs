@@ -11,7 +11,7 @@ use crate::arguments::{parse_date, parse_positive};
 use crate::options::{WithOptions, enum_parser};
 
 /// Options that describe an election's rounds, voters and ballot paper.
-#[derive(Clone, Debug, clap::Args)]
+#[derive(Clone, clap::Args)]
 pub(crate) struct BallotArgs {
     /// The runoff's ballots or totals: a file or folder; may be repeated
     #[arg(long, value_name = "FILE")]

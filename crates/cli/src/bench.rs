@@ -41,7 +41,7 @@ deterministically; --ballots 12M is the size of a national election. Times are m
 
 const DEBUG_BUILD_NOTE: &str = "This is an unoptimised build, several times slower than the one that `cargo install` or `cargo run --release` makes.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// Files of ballots or results, or an election folder
@@ -59,7 +59,7 @@ pub(crate) struct Arguments {
     sample_args: SampleArgs,
 }
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(next_help_heading = "Generated file")]
 struct SampleArgs {
     /// Number of ballots, such as 500, 10k or 12M

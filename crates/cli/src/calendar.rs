@@ -28,7 +28,7 @@ Examples:
 
 Exit codes with --check: 0 lawful or not applicable, 1 not lawful, 3 disputed or cannot be established.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// The deadline to find; defaults to all that follow from the given dates
@@ -79,8 +79,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         return Err(contradiction(&matter.to_string(), &format!("--office {}", office.name())).into());
     }
     let answers = if arguments.matters.is_empty() {
-        let all = table(&facts)?;
-        all.into_iter().filter(|answer| is_selected(answer.matter.office())).collect()
+        table(&facts)?.into_iter().filter(|answer| is_selected(answer.matter.office())).collect()
     } else {
         arguments.matters.iter().map(|matter| answer(*matter, &facts)).collect::<Result<Vec<_>, _>>()?
     };
@@ -134,10 +133,8 @@ fn exit_status(answers: &[(Answer, Option<Verdict>)]) -> Exit {
     let has = |verdict| answers.iter().any(|(_, found)| *found == Some(verdict));
     if has(Verdict::NotLawful) {
         Exit::CheckFailed
-    } else if has(Verdict::CannotBeEstablished) || has(Verdict::Disputed) {
-        Exit::Undecided
     } else {
-        Exit::Success
+        Exit::undecided_if(has(Verdict::CannotBeEstablished) || has(Verdict::Disputed))
     }
 }
 
@@ -164,8 +161,8 @@ fn parse_office(name: &str) -> Result<Office, &'static str> {
         .ok_or("expected president, senate, majilis or maslikhat")
 }
 
-fn parse_matter(name: &str) -> Result<Matter, String> {
-    Matter::from_name(name).ok_or_else(|| "no such matter; see `saylau calendar --list`".to_owned())
+fn parse_matter(name: &str) -> Result<Matter, &'static str> {
+    Matter::from_name(name).ok_or("no such matter; see `saylau calendar --list`")
 }
 
 fn parse_fact(text: &str) -> Result<(Fact, Given), String> {
@@ -174,9 +171,9 @@ fn parse_fact(text: &str) -> Result<(Fact, Given), String> {
     Ok((fact, value.parse().map_err(|error| format!("{error}"))?))
 }
 
-fn parse_check_date(text: &str) -> Result<Given, String> {
+fn parse_check_date(text: &str) -> Result<Given, &'static str> {
     match text.parse() {
-        Ok(Given::Never) | Err(_) => Err("expected a date such as 2004-09-19, or 2004-09-19T20:00".to_owned()),
+        Ok(Given::Never) | Err(_) => Err("expected a date such as 2004-09-19, or 2004-09-19T20:00"),
         Ok(given) => Ok(given),
     }
 }

@@ -19,7 +19,7 @@ use crate::exit::{Exit, Failure, check_printed};
 use crate::messages::{FileLines, MessageFormat, print_findings, print_kept, print_refusal};
 use crate::options::WithOptions;
 use crate::output::{eprint, print, quiet, result_text, stdout};
-use crate::reading::{self, assumptions_to_check, detailed_lines, notes, short_lines};
+use crate::reading::{self, assumptions_to_check, detailed_lines, translate};
 use crate::secrecy::SecrecyArgs;
 
 const EXAMPLE: &str = "\
@@ -42,7 +42,7 @@ The result is a folder; report.html in it is the page to read and publish. An in
 Given files, the command also writes an election folder next to the result: election.toml and copies of the files. Certify that \
 folder to add late files, a runoff, a lot, corrections or the commission. Until you change it, another run from the files replaces it.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 #[expect(clippy::struct_excessive_bools, reason = "each is a flag of the command")]
 pub(crate) struct Arguments {
@@ -90,8 +90,9 @@ pub(crate) struct Arguments {
 /// `--quiet`.
 fn reading_lines(reading: &Reading, arguments: &Arguments) -> Vec<String> {
     let language = arguments.lang.into();
-    let description = if arguments.steps { detailed_lines(reading, language) } else { short_lines(reading, language) };
-    let lines = description.into_iter().chain(notes(reading, language));
+    let description =
+        if arguments.steps { detailed_lines(reading, language) } else { translate(reading.summary(), language) };
+    let lines = description.into_iter().chain(translate(reading.notes(), language));
     lines.filter(|_| !quiet()).map(|line| visible(&line).into_owned()).collect()
 }
 
@@ -119,7 +120,7 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
     let mut reading = reading_lines(&counted.reading, arguments);
     let out = arguments.out.clone().map_or_else(|| counted.default_out(), Ok)?;
     if counted.is_undecided()? {
-        return report_undecided(&counted, reading, &out, raw_args, (lang, format));
+        return report_undecided(&counted, reading, &out, raw_args, lang, format);
     }
     let (folder, is_drafted) = (counted.folder(&out)?, counted.drafted().is_some());
     let result = counted.into_result()?;
@@ -141,15 +142,15 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
     if is_drafted {
         check_printed(&out, print_findings(files, &with_all_findings, lang, format))?;
     }
-    let status = if arguments.json {
+    let printed = if arguments.json {
         let record = result.documents().file("record.json").unwrap_or_default();
-        check_printed(&out, stdout().write_all(record).and_then(|()| writeln!(stdout())))
+        stdout().write_all(record).and_then(|()| writeln!(stdout()))
     } else {
-        check_printed(&out, print(&render_summary(&result, &written, arguments, (&folder, &out))))
+        print(&render_summary(&result, &written, arguments, &folder, &out))
     };
     // The process is about to exit, and freeing a national result station by station takes longer than deciding it.
     std::mem::forget(result);
-    status
+    check_printed(&out, printed)
 }
 
 /// Saves the folder of an election that cannot be certified, then prints the reasons and the next step.
@@ -158,14 +159,15 @@ fn report_undecided(
     mut reading: Vec<String>,
     out: &Path,
     raw_args: &[OsString],
-    (lang, format): (Language, MessageFormat),
+    lang: Language,
+    format: MessageFormat,
 ) -> Result<Exit, Failure> {
     let (folder, certification) = (counted.save_undecided(out)?, counted.certification()?);
     // No result is written, so list the assumptions here.
     reading.extend(counted.drafted().into_iter().flat_map(|plan| assumptions_to_check(plan, lang)));
-    let next = advice::for_questions(&Question::from_certification(&certification), &advice::shell_join(raw_args));
+    let next = advice::for_questions(&Question::from_certification(&certification), raw_args);
     let next = next.as_ref().map(|next| next.get(lang));
-    print_refusal(FileLines::from_counted(counted, &folder), &certification, (&reading, next), lang, format)?;
+    print_refusal(FileLines::from_counted(counted, &folder), &certification, &reading, next, lang, format)?;
     if counted.drafted().is_some() && format == MessageFormat::Text && !quiet() {
         let message = msg!("election-saved-in", folder = folder.display());
         eprint(&format!("{}\n", visible(message.get(lang))))?;
@@ -178,7 +180,8 @@ fn render_summary(
     result: &ElectionResult,
     written: &Written,
     arguments: &Arguments,
-    (folder, out): (&Path, &Path),
+    folder: &Path,
+    out: &Path,
 ) -> String {
     let (record, lang) = (result.documents().record(), arguments.lang.into());
     let signatures = written.signed.as_ref().map(|signed| &signed.signatures);
@@ -195,8 +198,8 @@ fn render_summary(
     let law = arguments.election_args.law.iter().flat_map(|law| ["--law", law]).chain(arguments.secrecy.flag());
     let rerun_args = [OsStr::new("certify"), folder.as_os_str(), OsStr::new("--out"), &out];
     let rerun_args: Vec<OsString> = rerun_args.into_iter().chain(law.map(OsStr::new)).map(OsStr::to_owned).collect();
-    let runoff = advice::runoff_command(record, &advice::shell_join(&rerun_args));
-    let next = runoff.or_else(|| advice::late_files_command(record, folder, &advice::shell_join(&rerun_args[2..])));
+    let runoff = advice::runoff_command(record, &rerun_args);
+    let next = runoff.or_else(|| advice::late_files_command(record, folder, &rerun_args[2..]));
     let can_sign = !arguments.provisional && summary.signing.is_some();
     let protocol = can_sign.then(|| protocol_command(&written.folder, lang));
 

@@ -6,7 +6,7 @@ use saylau_job::Election;
 
 use crate::options::WithOptions;
 
-#[derive(Clone, Debug, Default, clap::Args)]
+#[derive(clap::Args)]
 pub(crate) struct CommissionArgs {
     /// A table of the commission's members: name, role and, optionally, a public key or its file
     #[arg(long = "commission", value_name = "FILE")]

@@ -17,7 +17,7 @@ Examples:
 Move the file to where your shell finds it, and open a new terminal: ~/.local/share/bash-completion/completions, ~/.config/fish/completions, or \
 a folder of $fpath for zsh.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// The shell to generate for

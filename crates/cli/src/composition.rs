@@ -29,7 +29,7 @@ Examples:
 
 The election determines the chamber. Open seats are listed, and the exit code is 3 if there are any. A result certified with --completes fills the seats of the one that it names.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// An election folder, or the results of an election and of its repeat elections and by-elections
@@ -70,8 +70,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     print_json_or(arguments.json, &to_json(&composition, &deputies, language), || {
         render_composition(chamber, &composition, &seats.parties, language) + &render_deputies(&deputies, language)
     })?;
-    let has_open_seats = composition.parts.iter().any(|part| part.open > 0);
-    Ok(if has_open_seats { Exit::Undecided } else { Exit::Success })
+    Ok(Exit::undecided_if(composition.parts.iter().any(|part| part.open > 0)))
 }
 
 /// Counts a single election folder, or reads the given results.

@@ -8,7 +8,7 @@ use crate::arguments::parse_date;
 use crate::options::WithOptions;
 use saylau_job::Election;
 
-#[derive(Clone, Debug, clap::Args)]
+#[derive(Clone, clap::Args)]
 #[command(group(clap::ArgGroup::new("decided").args(["lot", "ruling", "accept", "annul", "replace"]).multiple(true)))]
 #[command(group(clap::ArgGroup::new("reasoned").args(["accept", "annul", "replace"]).multiple(true)))]
 pub(crate) struct DecisionArgs {

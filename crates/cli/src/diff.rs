@@ -4,10 +4,8 @@ use std::path::{Path, PathBuf};
 
 use saylau_i18n::Words;
 use saylau_i18n::message::msg;
-use saylau_ingest::Digests;
-use saylau_ingest::Loaded;
-use saylau_job::Election;
-use saylau_job::Purpose;
+use saylau_ingest::{Digests, Loaded};
+use saylau_job::{Election, Purpose};
 use saylau_record::places::says_station;
 use saylau_record::record::record_at;
 use saylau_report::{Observation, compare, render_comparison, render_observation};
@@ -37,7 +35,7 @@ Shows the outcomes, sums, stations and findings that differ. Exits with 0 if the
 An observer's files may cover only some stations, but they match only if all their figures could be compared. The output counts the matches, lists each difference, and shows \
 whether the observer's figures would change the outcome.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// The first result folder
@@ -87,7 +85,7 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
 fn diff_results(arguments: &Arguments, second: &Path) -> Result<Exit, Failure> {
     let comparison = compare(&arguments.first, second)?;
     print_json_or(arguments.json, &comparison, || render_comparison(&comparison, arguments.lang.into()))?;
-    Ok(if comparison.equal { Exit::Success } else { Exit::CheckFailed })
+    Ok(Exit::from_check(comparison.equal))
 }
 
 /// Restores station names after each station was read as a separate contest, which happens if stations have different
@@ -135,5 +133,5 @@ fn diff_observer(arguments: &Arguments, files: Election, format: MessageFormat) 
     if !observation.has_differences() && !loaded.set_aside.is_empty() {
         return Err(msg!("rows-not-compared").into());
     }
-    Ok(if observation.agrees() { Exit::Success } else { Exit::CheckFailed })
+    Ok(Exit::from_check(observation.agrees()))
 }

@@ -16,7 +16,7 @@ use crate::progress::Progress;
 use crate::ranked::RankedArgs;
 
 /// Options that describe an election and its input files.
-#[derive(Clone, Debug, clap::Args)]
+#[derive(Clone, clap::Args)]
 pub(crate) struct ElectionArgs {
     #[command(flatten)]
     pub(crate) rule_args: RuleArgs,
@@ -58,7 +58,7 @@ pub(crate) struct ElectionArgs {
 }
 
 /// Options that control how input files are opened.
-#[derive(Clone, Debug, Default, clap::Args)]
+#[derive(Clone, clap::Args)]
 pub(crate) struct InputArgs {
     /// The text encoding, such as windows-1251, if it is not detected
     #[arg(long)]
@@ -75,7 +75,7 @@ pub(crate) struct InputArgs {
 }
 
 /// Options that describe the contests and columns of input files.
-#[derive(Clone, Debug, clap::Args)]
+#[derive(Clone, clap::Args)]
 pub(crate) struct ColumnArgs {
     /// Read only this contest
     #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
@@ -118,7 +118,7 @@ fn parse_filter(text: &str) -> Result<String, &'static str> {
 }
 
 /// Options that select the law or voting rule.
-#[derive(Clone, Debug, clap::Args)]
+#[derive(Clone, clap::Args)]
 pub(crate) struct RuleArgs {
     /// The kind of election in Kazakhstan; `custom` uses --rule
     #[arg(long, value_parser = enum_parser(Kind::OF_ELECTION, Kind::name), default_value = "custom", overrides_with = "kind")]

@@ -31,7 +31,7 @@ national-security, law-enforcement, paid-office, teaching-or-creative, entrepren
 
 Exit codes: 0 all are eligible, 1 somebody is not, 3 somebody's eligibility cannot be established.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// The register of candidates or voters, a CSV file with a header
@@ -59,7 +59,7 @@ pub(crate) struct Arguments {
 }
 
 /// An output format for the verdicts.
-#[derive(Clone, Copy, Debug, ValueEnum)]
+#[derive(Clone, Copy, ValueEnum)]
 enum Format {
     /// Human-readable text
     Text,
@@ -85,7 +85,11 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
             print_json(&examined.iter().map(entry).collect::<Vec<_>>())?;
         }
     }
-    Ok(exit_status(&examined))
+    let mut verdicts = examined.iter().map(|(_, examination)| &examination.verdict);
+    if verdicts.clone().any(|verdict| *verdict == Verdict::NotEligible) {
+        return Ok(Exit::CheckFailed);
+    }
+    Ok(Exit::undecided_if(verdicts.any(|verdict| *verdict != Verdict::Eligible)))
 }
 
 fn column_mapping(arguments: &Arguments) -> Result<CandidateColumns, Failure> {
@@ -100,16 +104,6 @@ fn column_mapping(arguments: &Arguments) -> Result<CandidateColumns, Failure> {
         }
     }
     Ok(columns)
-}
-
-fn exit_status(examined: &[Examined]) -> Exit {
-    if examined.iter().any(|(_, examination)| examination.verdict == Verdict::NotEligible) {
-        Exit::CheckFailed
-    } else if examined.iter().all(|(_, examination)| examination.verdict == Verdict::Eligible) {
-        Exit::Success
-    } else {
-        Exit::Undecided
-    }
 }
 
 fn parse_right(name: &str) -> Result<Right, &'static str> {

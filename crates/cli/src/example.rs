@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use clap::ValueEnum;
 use saylau_i18n::message::msg;
-use saylau_i18n::{Phrases, key};
+use saylau_i18n::{Words, tr};
 use saylau_record::staging::Staging;
 use saylau_report::shell_word;
 use serde_json::json;
@@ -23,7 +23,7 @@ Examples:
   saylau certify majilis-2004 --out result
   saylau verify result --inputs majilis-2004";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// The example
@@ -40,7 +40,7 @@ pub(crate) struct Arguments {
 }
 
 /// The available examples.
-#[derive(Clone, Copy, Debug, ValueEnum)]
+#[derive(Clone, Copy, ValueEnum)]
 enum ExampleKind {
     /// Sample ballots for a two-round presidential election, and a commission to sign the result
     President,
@@ -108,11 +108,8 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     }
     staging.put("folder", out)?;
     let files: Vec<PathBuf> = files.iter().map(|(name, _)| out.join(name)).collect();
-    report_written_files(&files, arguments.json.then(|| json!({})), &render_message(arguments, out))
-}
-
-fn render_message(arguments: &Arguments, folder: &Path) -> String {
-    let phrases = Phrases::of(arguments.lang.into());
-    let written = phrases.say(key!("init-written"), &[("file", &folder.display().to_string())]);
-    format!("{written}\n{}\n", phrases.say(key!("init-then"), &[("command", &arguments.what.next_command(folder))]))
+    let words = Words::of(arguments.lang.into());
+    let written = tr!(words, "init-written", file = out.to_string_lossy());
+    let next = tr!(words, "init-then", command = arguments.what.next_command(out));
+    report_written_files(&files, arguments.json.then(|| json!({})), &format!("{written}\n{next}\n"))
 }

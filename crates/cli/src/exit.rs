@@ -4,7 +4,6 @@
 
 use std::io;
 use std::path::{Path, PathBuf};
-use std::process::ExitCode;
 
 use saylau_i18n::message::{Message, ToMessage, msg};
 pub(crate) use saylau_job::Error as Failure;
@@ -31,12 +30,6 @@ pub(crate) enum Exit {
     PrintFailed = 4,
 }
 
-impl From<Exit> for ExitCode {
-    fn from(exit: Exit) -> Self {
-        Self::from(exit as u8)
-    }
-}
-
 /// An error printing the output after all files were written.
 #[derive(Debug, thiserror::Error)]
 #[error("{}", self.to_message())]
@@ -47,8 +40,7 @@ struct PrintError {
 
 impl ToMessage for PrintError {
     fn to_message(&self) -> Message {
-        let Self { written, source } = self;
-        msg!("print-failed-after-write", path = written.display(), source)
+        msg!("print-failed-after-write", path = self.written.display(), source = self.source)
     }
 }
 
@@ -65,6 +57,17 @@ pub(crate) fn report_written_files(files: &[PathBuf], object: Option<Value>, tex
     check_printed(first, print_json(&object))
 }
 
+/// Reports the written files by their paths alone.
+pub(crate) fn report_paths(files: &[PathBuf], is_json: bool) -> Result<Exit, Failure> {
+    report_written_files(files, is_json.then(|| json!({})), &list_paths(files))
+}
+
+/// Formats paths, one per line.
+pub(crate) fn list_paths(files: &[PathBuf]) -> String {
+    let lines = files.iter().map(|file| format!("{}\n", file.display()));
+    lines.collect()
+}
+
 /// Converts the result of printing into an exit status. The error notes that `written` was written nevertheless.
 pub(crate) fn check_printed(written: &Path, printed: io::Result<()>) -> Result<Exit, Failure> {
     printed.map_err(|source| PrintError { written: written.to_owned(), source })?;
@@ -72,6 +75,16 @@ pub(crate) fn check_printed(written: &Path, printed: io::Result<()>) -> Result<E
 }
 
 impl Exit {
+    /// Returns the exit status of a verification or comparison.
+    pub(crate) fn from_check(passed: bool) -> Self {
+        if passed { Self::Success } else { Self::CheckFailed }
+    }
+
+    /// Returns the exit status of a command that may leave its question open.
+    pub(crate) fn undecided_if(is_open: bool) -> Self {
+        if is_open { Self::Undecided } else { Self::Success }
+    }
+
     /// Returns the exit status for a failure.
     pub(crate) fn from_failure(failure: &Failure) -> Self {
         if failure.cause().is::<PrintError>() { Self::PrintFailed } else { Self::BadInput }

@@ -8,7 +8,7 @@ use saylau_i18n::message::msg;
 use serde_json::json;
 
 use crate::arguments::unused_sibling_path;
-use crate::exit::{Exit, Failure, report_written_files};
+use crate::exit::{Exit, Failure, report_paths};
 use crate::language_of_locale;
 use crate::messages::MessageFormat;
 use crate::output::{eprint, stderr};
@@ -24,7 +24,7 @@ Writes the outcome and the figures of every station as tables (outcome.csv, vote
 (datapackage.json), and the whole result in the NIST Common Data Format (election-results.json). docs/guides/export.md describes them. A result that does \
 not verify is not exported.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// The result folder
@@ -55,8 +55,7 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
         }
     }
     let files: Vec<PathBuf> = written.files.iter().map(|(name, ..)| written.folder.join(name)).collect();
-    let names = files.iter().map(|file| format!("{}\n", file.display()));
-    report_written_files(&files, arguments.json.then(|| json!({})), &names.collect::<String>())
+    report_paths(&files, arguments.json)
 }
 
 /// Returns the current time, or the one that `SOURCE_DATE_EPOCH` sets for reproducible output.

@@ -13,9 +13,7 @@ use saylau_record::staging::Staging;
 use crate::arguments::certify_command;
 use crate::exit::{Exit, Failure, report_written};
 use crate::limits::max_bytes;
-use crate::rehearsal::{
-    BallotColumn, BallotSettings, BaseResult, Fault, Faults, GenerateError, Generated, Order, Settings, generate,
-};
+use crate::rehearsal::{BallotColumn, BallotSettings, BaseResult, Fault, Faults, Generated, Order, Settings, generate};
 
 const EXAMPLE: &str = "\
 Examples:
@@ -29,7 +27,7 @@ Examples:
 The new folder is ready for `saylau certify`. Its ballots add up to the given result exactly. result.csv has the expected totals, and faults.csv lists every \
 planted fault with its expected finding.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// The election folder whose result to reproduce
@@ -75,7 +73,7 @@ pub(crate) struct Arguments {
 }
 
 /// The order of the ballots.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum BallotOrder {
     /// Grouped by station
     Grouped,
@@ -86,7 +84,7 @@ enum BallotOrder {
 }
 
 /// How the ballots are divided into files.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum FileSplit {
     /// One per contest
     One,
@@ -103,32 +101,32 @@ fn parse_fault(text: &str) -> Result<(Fault, u64), String> {
 }
 
 pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
+    let Arguments { folder, out, .. } = arguments;
     let settings = settings(arguments)?;
-    let loaded = load(&arguments.folder, &Options { max_bytes: max_bytes(), ..saylau_job::load_options() })
-        .map_err(|error| error.in_folder(&arguments.folder))?;
+    let loaded = load(folder, &Options { max_bytes: max_bytes(), ..saylau_job::load_options() })
+        .map_err(|error| error.in_folder(folder))?;
     if loaded.election.contests.iter().any(|contest| contest.ranked || contest.ranked_reading().is_some()) {
         return Err(msg!("cannot-generate-ranked").into());
     }
     let base = BaseResult { election: &loaded.election, counts: &loaded.counts, decisions: &loaded.decisions };
-    if arguments.out.symlink_metadata().is_ok() {
-        return Err(GenerateError::Exists(arguments.out.clone()).into());
+    if out.symlink_metadata().is_ok() {
+        return Err(msg!("generate-folder-exists", path = out.display()).into());
     }
     // Write to a staging folder: a national election takes a while, and a killed run must not leave files that block
     // the next one.
-    let staging = Staging::of(&arguments.out)?;
+    let staging = Staging::of(out)?;
     let Generated { stations, ballots, bytes, faults } = generate(base, &settings, &staging.join("folder"))?;
     let definition = staging.join("folder/election.toml");
     fs::write(&definition, copy_settings(&fs::read_to_string(&definition)?, &loaded)?)?;
-    staging.put("folder", &arguments.out)?;
-    let out = arguments.out.display();
-    let mut next = format!("next: {}", certify_command(&arguments.out));
+    staging.put("folder", out)?;
+    let mut next = format!("next: {}", certify_command(out));
     if faults > 0 {
-        let faults = arguments.out.join("faults.csv");
+        let faults = out.join("faults.csv");
         next = format!("{next} --provisional, and compare with {}", faults.display());
     }
     report_written(
-        &arguments.out,
-        &format!("{out}: {stations} stations, {ballots} ballots, {faults} faults, {bytes} bytes\n{next}\n"),
+        out,
+        &format!("{}: {stations} stations, {ballots} ballots, {faults} faults, {bytes} bytes\n{next}\n", out.display()),
     )
 }
 

@@ -4,19 +4,19 @@ use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
 use saylau_i18n::message::msg;
-use saylau_i18n::{Phrases, key};
+use saylau_i18n::{Words, tr};
 use saylau_ingest::Digests;
 use saylau_job::paths::{already_exists_error, strip_extensions};
-use saylau_job::{Election, ElectionSetup, NewContest, NewOption, Plan, Purpose, Reading, election_folder, validate};
+use saylau_job::{ElectionSetup, NewContest, NewOption, Plan, Purpose, Reading, election_folder, validate};
 use saylau_tally::text::{Language, visible};
 use saylau_tally::{Kind, Rule};
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::arguments::{LangArg, certify_command, unused_sibling_path};
 use crate::commission::CommissionArgs;
 use crate::election_args::ElectionArgs;
 use crate::exit::{Exit, Failure, report_written_files};
-use crate::reading::{assumptions_to_check, detailed_lines, notes, reading_json, warnings};
+use crate::reading::{assumptions_to_check, detailed_lines, reading_json, translate, warnings};
 
 const EXAMPLE: &str = "\
 Examples:
@@ -33,7 +33,7 @@ fill in what is open. `saylau inspect` shows the columns and their positions.
 
 Without files, it prepares a future election: add a row for each station to stations.csv, and later a row for each protocol to the other table.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// Files, or folders of files; omit them if there are no figures yet
@@ -69,12 +69,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         return Err(already_exists_error(&toml));
     }
     if let Some(date) = arguments.election_args.date.filter(|_| arguments.files.is_empty()) {
-        return init_without_files(
-            arguments,
-            out,
-            date,
-            &arguments.commission.add_to(arguments.election_args.election(&[])),
-        );
+        return init_without_files(arguments, out, date);
     }
     let mut plan = arguments.election_args.with_progress(&arguments.files, |election| {
         arguments.commission.add_to(election).plan(Purpose::Draft, Digests::Skip)
@@ -82,8 +77,8 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     validate::require_second_date(&plan)?;
     let written = election_folder::write(&mut plan, out)?;
     let (reading, language) = (Reading::from_plan(&plan), arguments.lang.into());
-    let messages = [notes(&reading, language), warnings(&reading, language)].concat();
-    NewElection { plan: Some(plan), reading, messages, written }.report(arguments, out)
+    let messages = [translate(reading.notes(), language), warnings(&reading, language)].concat();
+    report(arguments, out, &written, Some(&plan), &reading, &messages)
 }
 
 /// Returns the default output folder, such as `town` for `town.csv`.
@@ -93,45 +88,35 @@ fn default_folder(files: &[PathBuf]) -> Result<PathBuf, Failure> {
     unused_sibling_path(&name, if name == *first { "-election" } else { "" })
 }
 
-/// A newly written election folder.
-struct NewElection {
-    /// The drafted election; `None` if there are no figures yet.
-    plan: Option<Plan>,
-    /// How the input files were interpreted.
-    reading: Reading,
-    /// Additional notes, such as warnings about unused columns.
-    messages: Vec<String>,
-    /// The written files, starting with `election.toml`.
-    written: Vec<PathBuf>,
-}
-
-impl NewElection {
-    fn report(&self, arguments: &Arguments, out: &Path) -> Result<Exit, Failure> {
-        let Self { plan, reading, messages, written } = self;
-        let language = arguments.lang.into();
-        let description = detailed_lines(reading, language);
-        let object = || {
-            let assumed = plan.iter().flat_map(|plan| plan.assumptions(language));
-            json!({
-                "folder": out.display().to_string(),
-                "open": plan.iter().flat_map(|plan| &plan.open).map(|open| open.name()).collect::<Vec<_>>(),
-                "assumed": assumed.map(|why| json!({ "why": why, "about": "" })).collect::<Vec<_>>(),
-                "notes": messages,
-                "reading": description,
-                "read": reading_json(reading, language),
-            })
-        };
-        let description: String = description.iter().flat_map(|line| [line, "\n"]).collect();
-        report_written_files(
-            written,
-            arguments.json.then(object),
-            &(description + &render_message(language, plan.as_ref(), messages, out)),
-        )
-    }
+/// Reports the `written` files of a new election folder. `plan` is `None` if there are no figures yet.
+fn report(
+    arguments: &Arguments,
+    out: &Path,
+    written: &[PathBuf],
+    plan: Option<&Plan>,
+    reading: &Reading,
+    notes: &[String],
+) -> Result<Exit, Failure> {
+    let language = arguments.lang.into();
+    let description = detailed_lines(reading, language);
+    let object = arguments.json.then(|| {
+        let assumed = plan.iter().flat_map(|plan| plan.assumptions(language));
+        json!({
+            "folder": out.to_string_lossy(),
+            "open": plan.iter().flat_map(|plan| &plan.open).map(|open| open.name()).collect::<Value>(),
+            "assumed": assumed.map(|why| json!({ "why": why, "about": "" })).collect::<Value>(),
+            "notes": notes,
+            "reading": description,
+            "read": reading_json(reading, language),
+        })
+    });
+    let lines = [description, summary_lines(language, plan, notes, out)].concat();
+    report_written_files(written, object, &(lines.join("\n") + "\n"))
 }
 
 /// Creates the folder for an election that has no figures yet.
-fn init_without_files(arguments: &Arguments, out: &Path, date: Date, election: &Election) -> Result<Exit, Failure> {
+fn init_without_files(arguments: &Arguments, out: &Path, date: Date) -> Result<Exit, Failure> {
+    let election = arguments.commission.add_to(arguments.election_args.election(&[]));
     if !arguments.election_args.ballots.expect.is_empty() {
         return Err(msg!("expect-needs-count").into());
     }
@@ -157,31 +142,30 @@ fn init_without_files(arguments: &Arguments, out: &Path, date: Date, election: &
         .unwrap_or_else(|| election.choices().default_title().get(arguments.lang.into()).to_owned());
     let options = arguments.ballot.iter().map(option).collect();
     let contests = vec![NewContest { kind: rule_args.kind, title: title.clone(), options, seats: None }];
-    let beginning = ElectionSetup { title, date, contests, stations: Vec::new(), commission: Vec::new() };
-    let files = election.empty_files(&beginning)?;
+    let setup = ElectionSetup { title, date, contests, stations: Vec::new(), commission: Vec::new() };
+    let files = election.empty_files(&setup)?;
     let tables = files
         .iter()
         .map(|(name, _)| name.as_str())
         .filter(|name| name.starts_with("protocols") || *name == "stations.csv");
     let tables = tables.collect::<Vec<_>>().join(", ");
-    let fill_in = Phrases::of(arguments.lang.into()).say(key!("init-fill-in"), &[("files", &tables)]);
+    let fill_in = tr!(Words::of(arguments.lang.into()), "init-fill-in", files = tables);
     let texts: Vec<_> = files.iter().map(|(name, text)| (&**name, &**text)).collect();
     let written = election_folder::write_texts(out, &texts)?;
-    NewElection { plan: None, reading: Reading::default(), messages: vec![fill_in], written }.report(arguments, out)
+    report(arguments, out, &written, None, &Reading::default(), &[fill_in])
 }
 
-fn render_message(language: Language, plan: Option<&Plan>, messages: &[String], out: &Path) -> String {
-    let phrases = Phrases::of(language);
-    let toml = out.join("election.toml").display().to_string();
-    let mut lines = vec![phrases.say(key!("init-written"), &[("file", &toml)])];
-    let open = plan.map_or(&[][..], |plan| &plan.open);
+/// Says what was written, what is open or assumed, and what to run next.
+fn summary_lines(language: Language, plan: Option<&Plan>, messages: &[String], out: &Path) -> Vec<String> {
+    let words = Words::of(language);
+    let mut lines = vec![tr!(words, "init-written", file = out.join("election.toml").to_string_lossy())];
+    let open = plan.map_or_default(|plan| plan.open.as_slice());
     if !open.is_empty() {
-        lines.push(phrases.message(key!("init-open")));
+        lines.push(tr!(words, "init-open"));
     }
-    lines.extend(open.iter().map(|open| format!("  - {}", phrases.message(&format!("init-open-{}", open.name())))));
+    lines.extend(open.iter().map(|open| format!("  - {}", words.message(&format!("init-open-{}", open.name())))));
     lines.extend(plan.into_iter().flat_map(|plan| assumptions_to_check(plan, language)));
     lines.extend(messages.iter().map(|message| visible(message).into_owned()));
-    lines.push(phrases.say(key!("init-then"), &[("command", &certify_command(out))]));
-    lines.push(String::new());
-    lines.join("\n")
+    lines.push(tr!(words, "init-then", command = certify_command(out)));
+    lines
 }

@@ -13,7 +13,7 @@ use crate::arguments::LangArg;
 use crate::election_args::{ColumnArgs, InputArgs, election_from_files};
 use crate::exit::{Exit, Failure};
 use crate::output::{print_json, stdout};
-use crate::reading::questions_json;
+use crate::reading::{questions_json, translate};
 
 const EXAMPLE: &str = "\
 Examples:
@@ -25,7 +25,7 @@ Examples:
 Files with the same columns are read together. The output shows each column with its role and samples, then any questions about the columns. \
 Questions about rows and names arise only in a count.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// Files, or folders of files; `-` is standard input
@@ -51,7 +51,6 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         return Err(msg!("inspect-election-folder", folder = folder.display()).into());
     }
     let (reading, questions) = election_from_files(files, column_args, input_args, profile.as_deref()).inspect()?;
-    let mut out = stdout();
     if arguments.json {
         print_json(&to_json(&reading, &questions))?;
         return Ok(Exit::Success);
@@ -59,17 +58,16 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let question_lines = questions.iter().flat_map(|question| [Message::same("")].into_iter().chain(question.lines()));
     for line in reading.lines().into_iter().chain(question_lines) {
         // Escape control characters, so that file contents cannot manipulate the terminal.
-        writeln!(out, "{}", visible(line.get(arguments.lang.into())))?;
+        writeln!(stdout(), "{}", visible(line.get(arguments.lang.into())))?;
     }
     Ok(Exit::Success)
 }
 
 /// Returns an object for each table, or a single one if there is no table. Each has the whole reading and all questions.
 fn to_json(reading: &import::Reading, questions: &[import::Question]) -> Vec<Value> {
-    let english =
-        |lines: Vec<Message>| lines.iter().map(|line| line.get(Language::English).to_owned()).collect::<Vec<_>>();
-    let (lines, question_lines) =
-        (english(reading.lines()), english(questions.iter().flat_map(import::Question::lines).collect()));
+    let lines = translate(&reading.lines(), Language::English);
+    let question_lines: Vec<_> =
+        questions.iter().flat_map(|question| translate(&question.lines(), Language::English)).collect();
     let questions = questions_json(&questions.iter().map(Question::from).collect::<Vec<_>>(), Language::English);
     let mut tables: Vec<Value> = reading.tables.iter().map(table_json).collect();
     if tables.is_empty() {

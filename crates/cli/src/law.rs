@@ -24,7 +24,7 @@ Examples:
   saylau law --edition 2023-03-19
   saylau law --diff 1998 2026";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// An article, such as 51.5 or 97-1, or keywords, such as treaty; defaults to all rules
@@ -95,8 +95,7 @@ fn find_rules(article: Option<&str>) -> Result<Vec<&'static Row>, Failure> {
     let Some(article) = article else { return Ok(index::rows().collect()) };
     let found = index::find(article);
     if found.is_empty() {
-        let message = msg!("article-not-cited", article);
-        return Err(message.into());
+        return Err(msg!("article-not-cited", article).into());
     }
     Ok(found)
 }

@@ -54,7 +54,6 @@ mod secrecy;
 mod sign;
 mod succession;
 mod tally;
-#[cfg_attr(feature = "pdf", allow(dead_code, reason = "one message is only used in builds without PDF support"))]
 mod verify;
 mod vote;
 mod wrap;
@@ -89,7 +88,7 @@ pub fn language_of_locale() -> Language {
 
 /// Runs the program and returns its exit code. The first argument is the program name.
 pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
-    prompt::run_with_answers(&arguments.into_iter().collect::<Vec<_>>(), attempt).into()
+    ExitCode::from(prompt::run_with_answers(&Vec::from_iter(arguments), attempt) as u8)
 }
 
 /// Runs the program as if its output were piped and its locale English. Returns the exit code, stdout and stderr.
@@ -121,26 +120,26 @@ fn attempt(arguments: &[OsString]) -> Attempt {
                 // clap's errors, like its help, are only available in English.
                 let failure = Failure::from(Message::same(error.to_string().trim_end()));
                 print_failure(&failure, Language::English, MessageFormat::Json);
-                return Attempt { exit, language: Language::English, questions: Vec::new() };
+            } else {
+                // If stderr is closed, there is nowhere to report the error.
+                let _ = if output::is_captured() { output::eprint(&error.to_string()) } else { error.print() };
             }
-            // If stderr is closed, there is nowhere to report the error.
-            let _ = if output::is_captured() { output::eprint(&error.to_string()) } else { error.print() };
             return Attempt { exit, language: Language::English, questions: Vec::new() };
         }
     };
     let format = arguments.message_format;
-    let may_prompt = !arguments.no_input && format == MessageFormat::Text;
+    let may_prompt = !arguments.no_input;
     match dispatch(arguments, raw_args) {
         Ok(exit) => Attempt { exit, language, questions: Vec::new() },
         Err(failure) => {
             print_failure(&failure, language, format);
-            if let Some(next) = advice::for_questions(failure.questions(), &advice::shell_join(raw_args))
-                .filter(|_| format == MessageFormat::Text && !failure.is_undecided())
-            {
+            let questions =
+                if format == MessageFormat::Text && !failure.is_undecided() { failure.questions() } else { &[] };
+            if let Some(next) = advice::for_questions(questions, raw_args) {
                 let _ = output::eprint(&format!("{}\n", next.get(language)));
             }
-            let questions = if may_prompt && !failure.is_undecided() { failure.questions() } else { &[] };
-            Attempt { exit: Exit::from_failure(&failure), language, questions: questions.to_vec() }
+            let questions = if may_prompt { questions.to_vec() } else { Vec::new() };
+            Attempt { exit: Exit::from_failure(&failure), language, questions }
         }
     }
 }
@@ -183,7 +182,7 @@ fn message_language(matches: &ArgMatches) -> Language {
     match (matches.try_get_one::<Lang>("lang"), matches.subcommand()) {
         (Ok(Some(lang)), _) if matches.value_source("lang") == Some(ValueSource::CommandLine) => (*lang).into(),
         (_, Some((_, matches))) => message_language(matches),
-        _ => Lang::from_locale().into(),
+        _ => language_of_locale(),
     }
 }
 
@@ -211,30 +210,31 @@ fn dispatch(mut arguments: Arguments, raw_args: &[OsString]) -> Result<Exit, Fai
     {
         patterns::expand(files)?;
     }
-    match arguments.command {
-        Command::Certify(certify) => certify::run(&certify, raw_args, arguments.message_format),
-        Command::Tally(tally) => tally::run(&tally, raw_args, arguments.message_format),
-        Command::Inspect(arguments) => inspect::run(&arguments),
-        Command::Init(arguments) => init::run(&arguments),
-        Command::Verify(verify) => verify::run(&verify, arguments.message_format),
-        Command::Diff(diff) => diff::run(&diff, arguments.message_format),
-        Command::Prove(arguments) => prove::run(&arguments),
-        Command::Export(export) => export::run(&export, arguments.message_format),
-        Command::Protocol(arguments) => protocol::run(&arguments),
-        Command::Page(arguments) => page::run(&arguments),
-        Command::Audit(arguments) => audit::run(&arguments),
-        Command::Sign(arguments) => sign::run(&arguments),
-        Command::Example(arguments) => example::run(&arguments),
-        Command::Completions(arguments) => completions::run(&arguments),
-        Command::Generate(arguments) => generate::run(&arguments),
-        Command::Bench(bench) => bench::run(&bench, arguments.threads),
-        Command::Law(arguments) => law::run(&arguments),
-        Command::Calendar(arguments) => calendar::run(&arguments),
-        Command::Eligibility(arguments) => eligibility::run(&arguments),
-        Command::Composition(arguments) => composition::run(&arguments),
-        Command::Absences(arguments) => absences::run(&arguments),
-        Command::Succession(arguments) => succession::run(&arguments),
-        Command::Vote(vote) => vote::run(&vote, arguments.message_format),
-        Command::Procedure(arguments) => procedure::run(&arguments),
+    let (format, threads) = (arguments.message_format, arguments.threads);
+    match &arguments.command {
+        Command::Certify(arguments) => certify::run(arguments, raw_args, format),
+        Command::Tally(arguments) => tally::run(arguments, raw_args, format),
+        Command::Inspect(arguments) => inspect::run(arguments),
+        Command::Init(arguments) => init::run(arguments),
+        Command::Verify(arguments) => verify::run(arguments, format),
+        Command::Diff(arguments) => diff::run(arguments, format),
+        Command::Prove(arguments) => prove::run(arguments),
+        Command::Export(arguments) => export::run(arguments, format),
+        Command::Protocol(arguments) => protocol::run(arguments),
+        Command::Page(arguments) => page::run(arguments),
+        Command::Audit(arguments) => audit::run(arguments),
+        Command::Sign(arguments) => sign::run(arguments),
+        Command::Example(arguments) => example::run(arguments),
+        Command::Completions(arguments) => completions::run(arguments),
+        Command::Generate(arguments) => generate::run(arguments),
+        Command::Bench(arguments) => bench::run(arguments, threads),
+        Command::Law(arguments) => law::run(arguments),
+        Command::Calendar(arguments) => calendar::run(arguments),
+        Command::Eligibility(arguments) => eligibility::run(arguments),
+        Command::Composition(arguments) => composition::run(arguments),
+        Command::Absences(arguments) => absences::run(arguments),
+        Command::Succession(arguments) => succession::run(arguments),
+        Command::Vote(arguments) => vote::run(arguments, format),
+        Command::Procedure(arguments) => procedure::run(arguments),
     }
 }

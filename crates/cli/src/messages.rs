@@ -28,7 +28,7 @@ use crate::output::{eprint, stderr, use_colour};
 use crate::reading::questions_json;
 
 /// The format of errors and findings.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, ValueEnum)]
+#[derive(Clone, Copy, Default, PartialEq, Eq, ValueEnum)]
 pub(crate) enum MessageFormat {
     /// Human-readable, with the relevant input line
     #[default]
@@ -103,7 +103,8 @@ pub(crate) fn print_kept(kept: Option<&Path>, language: Language, format: Messag
 pub(crate) fn print_refusal(
     files: FileLines,
     certification: &Certification,
-    (reading, next): (&[String], Option<&str>),
+    reading: &[String],
+    next: Option<&str>,
     language: Language,
     format: MessageFormat,
 ) -> io::Result<()> {
@@ -132,9 +133,7 @@ pub(crate) fn print_findings(
         MessageFormat::Json => eprint_json_lines(&certification_json(files, certification, language)),
         MessageFormat::Text => {
             let excerpts = Excerpts::new(files, certification);
-            let text =
-                render_warnings(certification, language, &|message, help| excerpts.render(message, help, language));
-            eprint(&text)
+            eprint(&render_warnings(certification, language, &|message, help| excerpts.render(message, help, language)))
         }
     }
 }
@@ -150,20 +149,19 @@ pub(crate) fn print_row_findings(
     if format == MessageFormat::Text {
         return Ok(());
     }
-    let (mut err, rows) = (stderr(), index_rows(set_aside));
+    let rows = index_rows(set_aside);
     let messages = finding_messages(findings, &[], None, language);
     messages.iter().try_for_each(|message| {
         let row = message.finding.place.as_ref().and_then(|place| row_at(&rows, place));
-        writeln!(err, "{}", finding_json(message, row))
+        writeln!(stderr(), "{}", finding_json(message, row))
     })
 }
 
 /// Returns the findings of an election that could not be decided, both as text and as JSON objects.
 pub(crate) fn failure_findings(failure: &Failure, language: Language) -> (String, Vec<Value>) {
     let Some((decided, folder)) = failure.undecidable() else { return Default::default() };
-    let (files, Ok(certification)) = (FileLines::new(decided, folder), &decided.certification(false)) else {
-        return Default::default();
-    };
+    let Ok(certification) = &decided.certification(false) else { return Default::default() };
+    let files = FileLines::new(decided, folder);
     let excerpts = Excerpts::new(files, certification);
     let text = render_doubts(certification, language, &|message, help| excerpts.render(message, help, language));
     (text, certification_json(files, certification, language))
@@ -225,15 +223,16 @@ pub(crate) fn error_json(code: &str, message: &str) -> Value {
     })
 }
 
-/// Indexes the uncounted rows by file and line.
-fn index_rows(set_aside: &[SetAside]) -> BTreeMap<(&str, u64), (u64, &str)> {
-    let rows = set_aside.iter().map(|row| (&row.place, row.row.as_str()));
-    rows.map(|(place, row)| ((place.file.as_str(), place.line), (place.line, row))).collect()
+/// The text of each uncounted row, by its file and first line.
+type RowIndex<'a> = BTreeMap<(&'a str, u64), &'a str>;
+
+fn index_rows(set_aside: &[SetAside]) -> RowIndex<'_> {
+    set_aside.iter().map(|SetAside { place, row, .. }| ((place.file.as_str(), place.line), row.as_str())).collect()
 }
 
 /// Returns the row that contains `place`, and its first line number. A row may span several lines.
-fn row_at<'r>(rows: &BTreeMap<(&str, u64), (u64, &'r str)>, place: &Place) -> Option<(u64, &'r str)> {
-    let (_, &(line, row)) =
+fn row_at<'r>(rows: &BTreeMap<(&str, u64), &'r str>, place: &Place) -> Option<(u64, &'r str)> {
+    let (&(_, line), &row) =
         rows.range(..=(place.file.as_str(), place.line)).next_back().filter(|((file, _), _)| *file == place.file)?;
     let lines = (row.lines().count() as u64).max(1);
     (place.line < line + lines).then_some((line, row))
@@ -242,7 +241,7 @@ fn row_at<'r>(rows: &BTreeMap<(&str, u64), (u64, &'r str)>, place: &Place) -> Op
 /// The source lines that findings refer to.
 struct Excerpts<'a> {
     files: FileLines<'a>,
-    rows: BTreeMap<(&'a str, u64), (u64, &'a str)>,
+    rows: RowIndex<'a>,
     lines: BTreeMap<(String, u64), String>,
 }
 

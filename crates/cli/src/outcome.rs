@@ -20,7 +20,7 @@ use crate::overwrite::OutputKind;
 use crate::secrecy::SecrecyArgs;
 
 /// Options that select the rule and control how the outcome is reported.
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 pub(crate) struct OutcomeArgs {
     /// Also write a web page with the result, in Kazakh, Russian and English
     #[arg(long, value_name = "FILE")]
@@ -37,17 +37,11 @@ pub(crate) struct OutcomeArgs {
 impl OutcomeArgs {
     /// Returns `true` if any option requires deciding who is elected.
     pub(crate) fn wants_outcome(&self) -> bool {
-        let ElectionArgs {
-            rule_args: RuleArgs { kind, rule, seats, threshold, base, method, .. },
-            date,
-            law,
-            title,
-            ..
-        } = &self.election_args;
-        let has_rule_options =
-            threshold.is_some() || base.is_some() || method.is_some() || self.election_args.decisions.has_any();
+        let ElectionArgs { rule_args, date, law, title, decisions, .. } = &self.election_args;
+        let RuleArgs { seats, threshold, base, method, .. } = rule_args;
+        let has_rule_options = seats.is_some() || threshold.is_some() || base.is_some() || method.is_some();
         let has_page_options = date.is_some() || law.is_some() || title.is_some() || self.page.is_some() || self.steps;
-        *kind != Kind::Custom || rule.is_some() || seats.is_some() || has_rule_options || has_page_options
+        rule_args.has_kind_or_rule() || has_rule_options || decisions.has_any() || has_page_options
     }
 
     /// Returns an error if `--page` names a PDF file, or is missing although another option needs it.

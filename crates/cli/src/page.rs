@@ -16,7 +16,7 @@ Examples:
 Only report.html and its digest in outputs.sha256 change. The record, tables and signatures are untouched. The result must \
 pass verification.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// The result folder of an election or a vote

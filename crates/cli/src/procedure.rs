@@ -26,7 +26,7 @@ Examples:
 
 The exit code is 3 if an event was rejected, a required fact is missing, or a deadline passed and the Constitution does not say what follows.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// The case file
@@ -58,7 +58,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let is_json = arguments.json || matches!(arguments.format, Format::Json);
     print_json_or(is_json, &json, || render_case(loaded.title.as_ref(), &account, arguments.lang.into()))?;
     let has_problem = account.entries.iter().any(|entry| entry.refused || entry.open);
-    Ok(if has_problem || account.open_question.is_some() { Exit::Undecided } else { Exit::Success })
+    Ok(Exit::undecided_if(has_problem || account.open_question.is_some()))
 }
 
 /// Runs the case through its procedure. A year with unknown holidays is an error, rather than being treated as having

@@ -7,10 +7,9 @@ use saylau_job::paths::missing_output_error;
 use saylau_record::put_files::put_files;
 use saylau_record::staging::parent;
 use saylau_report::protocol_page;
-use serde_json::json;
 
 use crate::arguments::{Lang, is_in_folder, sibling_path};
-use crate::exit::{Exit, Failure, report_written_files};
+use crate::exit::{Exit, Failure, report_paths};
 use crate::overwrite::OutputKind;
 
 const EXAMPLE: &str = "\
@@ -26,7 +25,7 @@ not verify is not printed.
 
 --pdf writes the same text (docs/guides/protocol.md). It needs a program installed with `--features full`.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// The result folder
@@ -67,8 +66,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         None => protocol_page(&arguments.result, arguments.lang.into())?,
     };
     put_files(&[(&file, &bytes)])?;
-    let text = format!("{}\n", file.display());
-    report_written_files(&[file], arguments.json.then(|| json!({})), &text)
+    report_paths(&[file], arguments.json)
 }
 
 #[cfg(feature = "pdf")]

@@ -11,7 +11,7 @@ use saylau_tally::text::Id;
 use serde_json::json;
 
 use crate::arguments::{Lang, is_in_folder};
-use crate::exit::{Exit, Failure, report_written_files};
+use crate::exit::{Exit, Failure, list_paths, report_written_files};
 use crate::overwrite::OutputKind;
 
 const EXAMPLE: &str = "\
@@ -25,7 +25,7 @@ Examples:
 Writes a small JSON file (docs/development/record.md) and a page with the figures, to compare with the paper protocol. Without the result, check \
 either with `saylau verify --root`. The commission publishes that root; it is in the record under `roots`.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// The result folder
@@ -75,8 +75,8 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     OutputKind::Proof.check_overwrite(&arguments.out)?;
     OutputKind::Page.check_overwrite(&page_path)?;
     put_files(&[(&arguments.out, &proof.to_bytes()?), (&page_path, &proof_page(&proof, &record)?)])?;
-    let text = render_proved(&proof, &proved, arguments.lang.into());
-    let text = format!("{text}\n{}\n{}\n", arguments.out.display(), page_path.display());
+    let files = [arguments.out.clone(), page_path];
+    let text = render_proved(&proof, &proved, arguments.lang.into()) + "\n" + &list_paths(&files);
     let object = || json!({ "record_sha256": proof.record_sha256, "root": proved.root, "subject": proof.subject });
-    report_written_files(&[arguments.out.clone(), page_path], arguments.json.then(object), &text)
+    report_written_files(&files, arguments.json.then(object), &text)
 }

@@ -1,17 +1,11 @@
 //! Options for ranked ballots.
 
-use std::io::Write;
-
-use saylau_i18n::message::msg;
 use saylau_job::Election;
-use saylau_record::record::Record;
-use saylau_report::rctab_summaries;
 
-use crate::exit::Failure;
 use crate::options::WithOptions;
 
 /// Options that control how ranked ballots are read and counted.
-#[derive(Clone, Debug, clap::Args)]
+#[derive(Clone, clap::Args)]
 pub(crate) struct RankedArgs {
     /// Whether a rank with several marks ends the ballot (the default) or is ignored
     #[arg(long, value_parser = ["ends", "ignored"])]
@@ -46,15 +40,5 @@ impl RankedArgs {
             .with("ties", &self.ties)
             .option("batch", self.batch)
             .option("until-two", self.until_two)
-    }
-}
-
-/// Prints the RCTab summary of the record's only ranked count. Returns `false` if the count is unfinished and has no
-/// summary.
-pub(crate) fn print_rctab(record: &Record, mut out: impl Write) -> Result<bool, Failure> {
-    match &rctab_summaries(record)[..] {
-        [Some(summary)] => Ok(writeln!(out, "{summary:#}").map(|()| true)?),
-        [None] => Ok(false),
-        _ => Err(msg!("rctab-needs-single-count").into()),
     }
 }

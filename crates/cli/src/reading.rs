@@ -1,11 +1,10 @@
 //! Formats how input files were interpreted, and questions about them, as text and as JSON.
 
 use std::collections::BTreeSet;
-use std::fmt::Write;
 use std::path::PathBuf;
 
 use saylau_i18n::message::{Message, msg};
-use saylau_i18n::{Phrases, key, numbers};
+use saylau_i18n::{Words, numbers, tr};
 use saylau_job::{Answer, BallotPaper, Column, Finding, Plan, Question, Reading};
 use saylau_record::record::Record;
 use saylau_report::Summary;
@@ -35,25 +34,20 @@ pub(crate) fn detailed_lines(reading: &Reading, language: Language) -> Vec<Strin
 pub(crate) fn input_summary(files: &[PathBuf], reading: &Reading, record: &Record, language: Language) -> String {
     // The file of a runoff may also be among those of the first round.
     let mut seen = BTreeSet::new();
-    let files: Vec<&PathBuf> = files.iter().filter(|file| seen.insert(*file)).collect();
-    let count = files.len();
-    let files = match files.iter().map(|file| file.display().to_string()).collect::<Vec<_>>() {
-        names if count <= MAX_NAMED_FILES => Message::same(names.join(", ")),
-        _ => msg!("file-count", count),
+    let names: Vec<_> = files.iter().filter(|file| seen.insert(*file)).map(|file| file.to_string_lossy()).collect();
+    let files = if names.len() <= MAX_NAMED_FILES {
+        Message::same(names.join(", "))
+    } else {
+        msg!("file-count", count = names.len())
     };
     let has_stations = reading.columns().iter().any(|column| column.role() == "station" && !column.is_guessed());
     let counted = Summary::counted(record, has_stations, language);
     visible(msg!("files-read", files, counted).get(language)).into_owned()
 }
 
-/// Returns a short description of how the files were read.
-pub(crate) fn short_lines(reading: &Reading, language: Language) -> Vec<String> {
-    reading.summary().iter().map(|line| line.get(language).to_owned()).collect()
-}
-
-/// Returns the notes to print when an election folder is written.
-pub(crate) fn notes(reading: &Reading, language: Language) -> Vec<String> {
-    reading.notes().iter().map(|note| note.get(language).to_owned()).collect()
+/// Returns the messages in `language`.
+pub(crate) fn translate(messages: &[Message], language: Language) -> Vec<String> {
+    messages.iter().map(|message| message.get(language).to_owned()).collect()
 }
 
 /// Returns the warnings from reading the files, for commands that do not print findings.
@@ -74,18 +68,17 @@ fn paper_lines(is_closed: bool, all: &[BallotPaper], language: Language) -> Vec<
         for paper in contest.iter().take(MAX_PAPERS) {
             let title = (contest.len() < all.len()).then(|| paper.title(language));
             let place = (contest.len() > 1).then(|| paper.place(language));
-            let mut line = title.into_iter().chain(place).collect::<Vec<_>>().join(", ");
-            for (index, (name, votes)) in paper.votes(language).into_iter().enumerate() {
-                let separator = match index {
-                    0 if line.is_empty() => "",
-                    0 => ": ",
-                    _ => "; ",
-                };
-                let _ = write!(line, "{separator}{name} — {}", numbers::whole(votes, language));
-            }
+            let heading = title.into_iter().chain(place).collect::<Vec<_>>().join(", ");
+            let votes = paper
+                .votes(language)
+                .into_iter()
+                .map(|(name, votes)| format!("{name} — {}", numbers::whole(votes, language)));
+            let votes = votes.collect::<Vec<_>>().join("; ");
+            let separator = if heading.is_empty() || votes.is_empty() { "" } else { ": " };
+            let line = heading + separator + &votes;
             lines.push(format!("  {}", visible(&line)));
         }
-        if let Some(more) = contest.len().checked_sub(MAX_PAPERS).filter(|more| *more > 0) {
+        if let more @ 1.. = contest.len().saturating_sub(MAX_PAPERS) {
             lines.push(format!("  {}", msg!("and-more-listed", more).get(language)));
         }
     }
@@ -95,7 +88,7 @@ fn paper_lines(is_closed: bool, all: &[BallotPaper], language: Language) -> Vec<
 /// Returns a draft's assumptions under a heading that asks the user to check them, or no lines if there are none.
 pub(crate) fn assumptions_to_check(plan: &Plan, language: Language) -> Vec<String> {
     let assumed = plan.assumptions(language);
-    let heading = (!assumed.is_empty()).then(|| Phrases::of(language).message(key!("init-check")));
+    let heading = (!assumed.is_empty()).then(|| tr!(Words::of(language), "init-check"));
     heading.into_iter().chain(assumed.iter().map(|line| format!("  {line}"))).collect()
 }
 

@@ -3,7 +3,7 @@
 use saylau_job::Election;
 
 /// Options that override the default for small stations.
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 pub(crate) struct SecrecyArgs {
     /// Merge stations so small that their figures would reveal how someone voted. This is the default with --rule, except
     /// in a part; [secrecy] in election.toml sets the limit

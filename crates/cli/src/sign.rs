@@ -4,7 +4,7 @@ use std::io::{self, IsTerminal as _, Write};
 use std::path::PathBuf;
 
 use saylau_i18n::message::msg;
-use saylau_i18n::{Phrases, key};
+use saylau_i18n::{Words, tr};
 use saylau_report::{SignWith, ToSign, render_signed, render_to_sign};
 use saylau_tally::commission::Member;
 use saylau_tally::text::Id;
@@ -36,7 +36,7 @@ folder must be writable. On a terminal, you are asked to confirm.
 For a key with a passphrase, in an agent or in a hardware token, `ssh-keygen` is called. If saylau is not installed, sign with `ssh-keygen` and use \
 --add, as above. An opinion signed that way must contain the SHA-256 digest of record.json and use the namespace saylau-dissent.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// The result folder, or the audit folder next to it
@@ -56,7 +56,7 @@ pub(crate) struct Arguments {
     lang: LangArg,
 }
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[group(required = true, multiple = false)]
 struct SignatureArgs {
     /// Sign with this OpenSSH private key, or with the public key of one in your SSH agent
@@ -81,7 +81,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     match &arguments.digest {
         Some(digest) => to_sign.is_what_was_looked_at(digest)?,
         None if io::stdin().is_terminal() && out.is_terminal() => {
-            write!(out, "{summary}{} ", Phrases::of(lang).message(key!("signatures-ask")))?;
+            write!(out, "{summary}{} ", tr!(Words::of(lang), "signatures-ask"))?;
             out.flush()?;
             summary.clear();
             let mut answer = String::new();

@@ -21,7 +21,7 @@ State whether each official can take over; `unable` also covers a vacant office.
 
 Exit codes: 0 the successor is named, or the article does not apply; 3 it cannot be established, or the Constitution does not say.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// Why the President leaves: release (for illness), discharge (for high treason), death or resignation
@@ -50,7 +50,7 @@ pub(crate) struct Arguments {
 }
 
 /// Whether an official in the line of succession can take over.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
+#[derive(Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum Ability {
     /// Can take over the powers
     Able,

@@ -8,11 +8,10 @@ use std::path::PathBuf;
 use clap::ValueEnum;
 use rayon::prelude::*;
 use saylau_i18n::message::msg;
-use saylau_i18n::{Values, Words, key, numbers, tr};
-use saylau_ingest::Digests;
-use saylau_ingest::Loaded;
+use saylau_i18n::{Words, numbers, tr};
+use saylau_ingest::{Digests, Loaded};
 use saylau_record::cell::defuse;
-use saylau_report::{Abstentions, Documents, FindingMessage, finding_messages, outcome_csv};
+use saylau_report::{Abstentions, Documents, FindingMessage, finding_messages, outcome_csv, rctab_summaries};
 use saylau_tally::Rule;
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{BallotOption, Constituency, Contest};
@@ -22,13 +21,13 @@ use saylau_tally::text::{Id, Language, is_control, visible};
 use serde::{Serialize, Serializer};
 use serde_json::json;
 
+use crate::advice;
 use crate::arguments::LangArg;
 use crate::exit::{Exit, Failure};
 use crate::messages::{MessageFormat, print_row_findings};
 use crate::outcome::OutcomeArgs;
 use crate::output::{eprint, print, quiet, stdout};
 use crate::reading::{input_summary, plan_lines, reading_json};
-use crate::{advice, ranked};
 use saylau_job::validate::{check_duplicate_ballots, require_complete, require_second_date};
 use saylau_job::{Plan, Purpose, Question, Reading};
 
@@ -45,7 +44,7 @@ Examples:
 
 Without --kind or --rule, this only adds up the votes. For a result that can be signed and verified, use `saylau certify`.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// Files, folders of files, or an election folder; `-` is standard input
@@ -64,7 +63,7 @@ pub(crate) struct Arguments {
     outcome: OutcomeArgs,
 }
 
-#[derive(Clone, Copy, Debug, ValueEnum)]
+#[derive(Clone, Copy, ValueEnum)]
 enum Format {
     Table,
     Csv,
@@ -92,17 +91,14 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
         return Err(msg!("outcome-needs-rule").into());
     }
     let purpose = if wants_outcome { Purpose::Outcome } else { Purpose::Sums };
-    let digests = if wants_outcome || matches!(output_format, Format::Json) { Digests::Compute } else { Digests::Skip };
+    let is_detailed = wants_outcome || matches!(output_format, Format::Json);
+    let digests = if is_detailed { Digests::Compute } else { Digests::Skip };
     let mut plan = outcome.election_args.with_progress(files, |election| election.plan(purpose, digests))?;
     if outcome.page.is_some() {
         require_second_date(&plan)?;
     }
     let to_decide = plan.count.as_ref().ok().filter(|_| wants_outcome).cloned();
-    let reading = if wants_outcome || matches!(output_format, Format::Json) {
-        Reading::from_plan(&plan)
-    } else {
-        Reading::default()
-    };
+    let reading = if is_detailed { Reading::from_plan(&plan) } else { Reading::default() };
     let loaded = plan.sums()?;
     check_duplicate_ballots(&loaded)?;
     let all_files = outcome.election_args.ballots.with_second_round(files);
@@ -126,42 +122,43 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
         return Ok(Exit::Undecided);
     }
     let (mut out, mut exit) = (stdout(), Exit::Success);
+    // Beside data for other programs, the outcome goes to stderr.
+    let eprint_outcome = |decided| eprint(&outcome.render(decided, None, *lang));
     match (output_format, &decided) {
         // The outcome summary already includes the totals.
         (Format::Table, Some(decided)) => {
-            let next = advice::runoff_command(decided.record(), &advice::shell_join(raw_args));
+            let next = advice::runoff_command(decided.record(), raw_args);
             print(&outcome.render(decided, next, *lang))?;
         }
         (Format::Table, None) => write_table(&mut out, &loaded, &words)?,
         (Format::Csv, decided) => {
             write_csv(&mut out, &loaded)?;
-            // Print the outcome to stderr so that stdout contains only CSV.
-            decided.iter().try_for_each(|decided| eprint(&outcome.render(decided, None, *lang)))?;
+            decided.iter().try_for_each(eprint_outcome)?;
         }
         (Format::Json, decided) => write_json(&mut out, &plan, &reading, &loaded, decided.as_ref())?,
-        (Format::Outcome, decided) => {
-            if let Some(decided) = decided {
-                out.write_all(&outcome_csv(decided.record())?)?;
-                out.flush()?;
-                eprint(&outcome.render(decided, None, *lang))?;
-            }
+        (Format::Outcome, Some(decided)) => {
+            out.write_all(&outcome_csv(decided.record())?)?;
+            out.flush()?;
+            eprint_outcome(decided)?;
         }
-        (Format::Rctab, decided) => {
-            if let Some(decided) = decided
-                && !ranked::print_rctab(decided.record(), &mut out)?
-            {
-                eprint(&outcome.render(decided, None, *lang))?;
+        (Format::Rctab, Some(decided)) => match &rctab_summaries(decided.record())[..] {
+            [Some(summary)] => writeln!(out, "{summary:#}")?,
+            // An unfinished count has no summary.
+            [None] => {
+                eprint_outcome(decided)?;
                 exit = Exit::Undecided;
             }
-        }
+            _ => return Err(msg!("rctab-needs-single-count").into()),
+        },
+        (Format::Outcome | Format::Rctab, None) => {}
     }
-    let record = decided.as_ref().map(Documents::record);
-    if let Some(next) = record.and_then(|record| {
-        advice::for_questions(&Question::from_results(&record.election, &record.results), &advice::shell_join(raw_args))
-    }) {
+    if let Some(record) = decided.as_ref().map(Documents::record)
+        && let Some(next) = advice::for_questions(&Question::from_results(&record.election, &record.results), raw_args)
+    {
+        let next = format!("\n{}\n", next.get(words.language()));
         match (output_format, format) {
-            (Format::Table, _) => print(&format!("\n{}\n", next.get(words.language())))?,
-            (_, MessageFormat::Text) => eprint(&format!("\n{}\n", next.get(words.language())))?,
+            (Format::Table, _) => print(&next)?,
+            (_, MessageFormat::Text) => eprint(&next)?,
             (_, MessageFormat::Json) => {}
         }
     }
@@ -200,8 +197,9 @@ pub(crate) fn print_input_report(plan: &Plan, loaded: &Loaded, decided: bool, wo
         let is_repeated = repeated.contains(&source.path);
         let sheet = source.read_as.as_ref().and_then(|read_as| read_as.part.as_ref()).filter(|_| is_repeated);
         let path = sheet.map_or_else(|| source.path.clone(), |sheet| format!("{}, {sheet}", source.path));
-        let values = Values::default().text("file", sanitise(&path)).number("rows", source.rows_counted, words);
-        writeln!(err, "{}", words.say(key!("tally-read"), &values.number("aside", source.rows_set_aside, words)))?;
+        let line =
+            tr!(words, "tally-read", file = sanitise(&path), rows = source.rows_counted, aside = source.rows_set_aside);
+        writeln!(err, "{line}")?;
     }
     let description = if decided { plan.reading.summary() } else { plan.reading.lines() };
     description
@@ -226,17 +224,16 @@ pub(crate) fn print_input_report(plan: &Plan, loaded: &Loaded, decided: bool, wo
     for FindingMessage { finding, message, .. } in warnings.iter().take(MAX_LISTED) {
         let place = finding.place.as_ref();
         let message = match place.filter(|place| uncounted.contains(place)) {
-            Some(_) => tr!(words, "tally-aside", message = message.as_str()),
+            Some(_) => tr!(words, "tally-aside", message),
             None => message.clone(),
         };
         let place = place.map(|place| format!("{}:{}: ", place.file, place.line));
         let is_error = finding.severity == Severity::Blocking && is_stopped;
-        let severity = words.message(if is_error { key!("severity-error") } else { key!("severity-warning") });
+        let severity = if is_error { tr!(words, "severity-error") } else { tr!(words, "severity-warning") };
         let code = finding.check().unwrap_or(&finding.code);
         writeln!(err, "{severity}[{code}]: {}{}", sanitise(&place.unwrap_or_default()), sanitise(&message))?;
     }
-    if let Some(more) = warnings.len().checked_sub(MAX_LISTED).filter(|more| *more > 0) {
-        let more = more as u64;
+    if let more @ 1.. = warnings.len().saturating_sub(MAX_LISTED) {
         writeln!(err, "{}", tr!(words, "tally-more", more))?;
     }
     if decided && !quiet() {
@@ -319,15 +316,14 @@ fn write_table(mut out: impl Write, loaded: &Loaded, words: &Words) -> Result<()
             expected.filter(|_| contest.constituencies.len() == 1 && (sums.len() == 1 || complete_stations.is_none()));
         let all = expected.and_then(|expected| expected.stations);
         let stations = expected.and_then(|expected| expected.reported).unwrap_or(count.stations);
-        let counted = Values::default().number("counted", stations, words);
         match all.filter(|all| *all > stations) {
             Some(all) => {
-                writeln!(out, "{}", words.say(key!("state-counting"), &counted.number("stations", all, words)))?;
+                writeln!(out, "{}", tr!(words, "state-counting", counted = stations, stations = all))?;
             }
             // A single row may be the total of all stations, so do not report it as one station.
             None if stations < 2 => {}
             None => {
-                writeln!(out, "{}", words.say(key!("tally-stations"), &counted.number("stations", stations, words)))?;
+                writeln!(out, "{}", tr!(words, "tally-stations", stations))?;
             }
         }
     }
@@ -341,11 +337,11 @@ fn write_table(mut out: impl Write, loaded: &Loaded, words: &Words) -> Result<()
 fn describe_lead(options: &[(&BallotOption, &u64)], words: &Words) -> Option<String> {
     let [(first, first_votes), (second, second_votes), ..] = options else { return None };
     let name = |option: &BallotOption| sanitise(option.name.get(words.language()));
-    let values = Values::default().text("first", name(first)).text("second", name(second));
+    let (first, second) = (name(first), name(second));
     let text = match **first_votes - **second_votes {
         0 if **first_votes == 0 => return None,
-        0 => words.say(key!("tally-equal"), &values),
-        margin => words.say(key!("close-ahead"), &values.number("votes", margin, words)),
+        0 => tr!(words, "tally-equal", first, second),
+        votes => tr!(words, "close-ahead", first, second, votes),
     };
     Some(tr!(words, "sentence", text))
 }

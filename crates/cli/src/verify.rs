@@ -5,8 +5,8 @@ use std::io::{self, Read as _, Write};
 use std::path::{Path, PathBuf};
 
 use saylau_i18n::message::msg;
-use saylau_job::Members;
-use saylau_job::announced_commission;
+use saylau_ingest::Options;
+use saylau_job::{ChangedFiles, Members, announced_commission, recount};
 use saylau_record::known::{AllowedSigners, Known};
 use saylau_record::left_behind::left_behind;
 use saylau_record::proof::Proof;
@@ -17,6 +17,7 @@ use saylau_report::{
     AuditVerification, Check, Status, Unverified, Verification, is_audit, is_vote, render_audit, render_commission,
     render_disproved, render_proved, render_verification, shell_word, verify_audit, verify_vote,
 };
+use saylau_sources::input::InputPath;
 use saylau_tally::commission::Announced;
 use serde_json::{Value, json};
 
@@ -27,9 +28,6 @@ use crate::messages::{MessageFormat, print_failure};
 use crate::output::{print, quiet, stderr, stdout};
 use crate::progress::Progress;
 use crate::vote::DecidedVote;
-use saylau_ingest::Options;
-use saylau_job::{ChangedFiles, recount};
-use saylau_sources::input::InputPath;
 
 const EXAMPLE: &str = "\
 Examples:
@@ -45,7 +43,7 @@ With --inputs, the result is rebuilt and compared. Without it, only its internal
 Anyone can write keys into a result, so take --commission from where it was published before the vote: its table of members, its election.toml, the SHA-256 digest that \
 `saylau verify --commission election.toml` shows, or an OpenSSH allowed_signers file.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// A result or audit folder, or a proof's file or page; if omitted, --commission is shown
@@ -103,8 +101,8 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
         let (path, command) = (result.display(), certify_command(result));
         return Err(msg!("election-not-result", path, command).into());
     }
-    let checked = if is_vote(result) { check_vote(result, arguments)? } else { check_election(result, arguments)? };
-    let (mut verification, failure, changed) = checked;
+    let (mut verification, failure, changed) =
+        if is_vote(result) { check_vote(result, arguments)? } else { check_election(result, arguments)? };
     if !arguments.former.is_empty() {
         verification.follow(result, &arguments.former)?;
     }
@@ -115,12 +113,11 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
     print_verification(&verification, arguments, &changed.text(arguments.lang.into()), &changed.0)?;
     if let Some(failure) = failure {
         if format == MessageFormat::Text {
-            let message = msg!("inputs-unreadable");
-            writeln!(stderr(), "{}", message.get(arguments.lang.into()))?;
+            writeln!(stderr(), "{}", msg!("inputs-unreadable").get(arguments.lang.into()))?;
         }
         print_failure(&failure, arguments.lang.into(), format);
     }
-    Ok(if verification.passed() { Exit::Success } else { Exit::CheckFailed })
+    Ok(Exit::from_check(verification.passed()))
 }
 
 /// Applies `--commission`, `--members` and `--require-signatures`.
@@ -138,15 +135,14 @@ fn check_commission(verification: &mut Verification, known: Option<&Known>, argu
 
 fn run_audit(folder: &Path, arguments: &Arguments, known: Option<&Known>) -> Result<Exit, Failure> {
     if !arguments.former.is_empty() || arguments.require_certified {
-        let folder = folder.display();
-        return Err(msg!("result-options-on-audit", folder).into());
+        return Err(msg!("result-options-on-audit", folder = folder.display()).into());
     }
     let AuditVerification { mut verification, audit } = verify_audit(folder, arguments.inputs.as_deref())?;
     check_commission(&mut verification, known, arguments);
     let audit = audit.filter(|_| verification.passed());
     let summary = audit.map(|(record, audit)| format!("\n{}", render_audit(&record, &audit, arguments.lang.into())));
     print_verification(&verification, arguments, &summary.unwrap_or_default(), &[])?;
-    Ok(if verification.passed() { Exit::Success } else { Exit::CheckFailed })
+    Ok(Exit::from_check(verification.passed()))
 }
 
 /// Prints the verification followed by `suffix`. With `--quiet` and without `--json`, prints nothing.
@@ -231,8 +227,7 @@ fn is_table(file: &Path) -> bool {
 /// Verifies a proof. Requires a trusted root or record, because anyone can build a self-consistent Merkle tree.
 fn run_proof(path: &Path, arguments: &Arguments) -> Result<Exit, Failure> {
     if path.is_dir() {
-        let path = path.display();
-        return Err(msg!("proof-is-folder", path).into());
+        return Err(msg!("proof-is-folder", path = path.display()).into());
     }
     if arguments.root.is_none() && arguments.record.is_none() {
         let outputs = fs::read_to_string(path.with_file_name("outputs.sha256")).unwrap_or_default();
@@ -242,8 +237,7 @@ fn run_proof(path: &Path, arguments: &Arguments) -> Result<Exit, Failure> {
             return Err(msg!("single-result-file", path, folder).into());
         }
         if Proof::read(&read_limited(path)?).is_err() {
-            let path = path.display();
-            return Err(msg!("neither-result-nor-proof", path).into());
+            return Err(msg!("neither-result-nor-proof", path = path.display()).into());
         }
         return Err(msg!("proof-needs-root").into());
     }
@@ -267,7 +261,7 @@ fn run_proof(path: &Path, arguments: &Arguments) -> Result<Exit, Failure> {
     } else if !quiet() {
         print(&text)?;
     }
-    Ok(if passed { Exit::Success } else { Exit::CheckFailed })
+    Ok(Exit::from_check(passed))
 }
 
 /// The maximum size of a proof or key list. A proof for a national election is a few kilobytes.

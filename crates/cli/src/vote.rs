@@ -34,7 +34,7 @@ Examples:
 The exit code is 0 whether the motion carries or not. It is 3 if the figures or the law give no answer, or a finding is blocking; then nothing is \
 written without --provisional.";
 
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
 pub(crate) struct Arguments {
     /// A vote list, or a folder with a vote.toml
@@ -60,7 +60,7 @@ pub(crate) struct Arguments {
 }
 
 /// Options that describe a standalone vote list. For a folder, `vote.toml` provides these values.
-#[derive(Debug, clap::Args)]
+#[derive(clap::Args)]
 #[command(next_help_heading = "Vote list options")]
 struct ListArgs {
     /// The motion, such as `law` or `senate-consent`; search with `saylau law WORD`
@@ -101,7 +101,7 @@ fn parse_fact(text: &str) -> Result<(String, String), &'static str> {
 }
 
 /// The output format.
-#[derive(Clone, Copy, Debug, ValueEnum)]
+#[derive(Clone, Copy, ValueEnum)]
 pub(crate) enum Format {
     /// Human-readable text
     Text,
@@ -154,9 +154,9 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
         Some(out) if !is_blocked => Some(VoteDocuments::of(&vote)?.write(out)?),
         _ => None,
     };
-    let findings = decided.loaded.findings.iter().chain(&decided.decision.findings).cloned().collect::<Vec<_>>();
+    let findings = [vote.findings, &decided.decision.findings].concat();
     let printed = print_vote(arguments, &decided, written.as_ref())
-        .and_then(|()| print_row_findings(&findings, &decided.loaded.set_aside, arguments.lang.into(), format));
+        .and_then(|()| print_row_findings(&findings, vote.set_aside, arguments.lang.into(), format));
     if let Some(written) = written {
         check_printed(&written.folder, print_kept(written.kept.as_deref(), arguments.lang.into(), format))?;
         return check_printed(&written.folder, printed);
@@ -165,7 +165,7 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
     if is_blocked && arguments.out.is_some() {
         write!(stderr(), "{}", render_open_vote(arguments.lang.into()))?;
     }
-    Ok(if is_blocked { Exit::Undecided } else { Exit::Success })
+    Ok(Exit::undecided_if(is_blocked))
 }
 
 /// Returns the vote list that the options describe, or `None` if the input is a folder.
@@ -198,17 +198,15 @@ fn vote_list(arguments: &Arguments) -> Result<Option<VoteList>, Failure> {
 
 fn print_vote(arguments: &Arguments, decided: &DecidedVote, written: Option<&Written>) -> io::Result<()> {
     let DecidedVote { loaded, decision } = decided;
-    let mut out = stdout();
     match if arguments.json { Format::Json } else { arguments.format } {
         Format::Json => print_json(&to_json(loaded, decision))?,
         Format::Text => {
             let findings = (loaded.findings.as_slice(), loaded.set_aside.as_slice());
             let facts = if arguments.list.motion.is_some() { FactsIn::CommandLine } else { FactsIn::Folder };
-            let text = render_vote(loaded.title.as_ref(), decision, findings, facts, arguments.lang.into());
-            print(&text)?;
+            print(&render_vote(loaded.title.as_ref(), decision, findings, facts, arguments.lang.into()))?;
             if let Some(written) = written {
-                writeln!(out, "SHA-256 record.json  {}", written.record_sha256)?;
-                writeln!(out, "\n{}", written.folder.join("report.html").display())?;
+                writeln!(stdout(), "SHA-256 record.json  {}", written.record_sha256)?;
+                writeln!(stdout(), "\n{}", written.folder.join("report.html").display())?;
             }
         }
     }

@@ -5,9 +5,8 @@ use std::io::{self, Write};
 use std::path::{Path, PathBuf};
 
 use saylau_i18n::message::msg;
-use saylau_i18n::{Phrases, numbers};
-use saylau_ingest::Digests;
-use saylau_ingest::Loaded;
+use saylau_i18n::numbers;
+use saylau_ingest::{Digests, Loaded};
 use saylau_job::Purpose;
 use saylau_record::staging::Staging;
 use saylau_report::Documents;
@@ -28,8 +27,10 @@ enum JobOutput {
     Certified,
 }
 
-/// The size of the counted input.
-struct InputSize {
+/// What a round counted and produced.
+struct Round {
+    output: JobOutput,
+    files: Vec<PathBuf>,
     rows: u64,
     are_ballots: bool,
     stations: usize,
@@ -41,8 +42,8 @@ pub(super) struct Job {
     files: Vec<PathBuf>,
     election_args: ElectionArgs,
     threads: usize,
-    /// The input size and output kind, or `None` until a round has completed.
-    completed: Option<(InputSize, JobOutput)>,
+    /// The last round that completed.
+    completed: Option<Round>,
     import: Timings,
     /// Import timings, present only when files are certified: an election folder is not copied, and totals need no
     /// digest.
@@ -66,39 +67,39 @@ impl Job {
         // The scratch folder holds the copies that are read below. It is created next to the input, on the disk that
         // `certify` would write to.
         let scratch = Staging::of(&self.files[0]).or_else(|_| super::temp_folder())?;
-        let (files, size, kind) = if is_election || self.election_args.rule_args.has_kind_or_rule() {
+        let mut round = if is_election || self.election_args.rule_args.has_kind_or_rule() {
             let mut stages = self.stages.take().unwrap_or_default();
-            let output = self.certify(&scratch.join("result"), record)?;
+            let round = self.certify(&scratch.join("result"), record)?;
             // A fresh copy is not in the page cache, so read it once before timing the baselines.
-            output.0.iter().try_for_each(|file| read_and_add(file, self.threads).map(drop))?;
+            round.files.iter().try_for_each(|file| read_and_add(file, self.threads).map(drop))?;
             if !is_election {
                 let election = self.election_args.election(&self.files).option("provisional", true);
                 stages.without_digest.time(record, || election.plan(Purpose::Result, Digests::Skip))?;
                 stages.with_digest.time(record, || election.count())?;
-                stages.run_baselines(&output.0, &scratch.join("copies"), record)?;
+                stages.run_baselines(&round.files, &scratch.join("copies"), record)?;
                 self.stages = Some(stages);
             }
-            output
+            round
         } else {
             self.tally(record)?
         };
         self.read.measure(record, || {
-            files.iter().try_for_each(|file| read_and_add(file, self.threads).map(std::hint::black_box).map(drop))
+            round.files.iter().try_for_each(|file| read_and_add(file, self.threads).map(std::hint::black_box).map(drop))
         })?;
-        let bytes = files.iter().map(|file| Ok(file.metadata()?.len())).sum::<io::Result<u64>>()?;
-        self.completed = Some((InputSize { bytes, ..size }, kind));
+        round.bytes = round.files.iter().map(|file| Ok(file.metadata()?.len())).sum::<io::Result<u64>>()?;
+        self.completed = Some(round);
         Ok(())
     }
 
-    fn tally(&mut self, record: bool) -> Result<(Vec<PathBuf>, InputSize, JobOutput), Failure> {
+    fn tally(&mut self, record: bool) -> Result<Round, Failure> {
         let plan = self
             .import
             .measure(record, || self.election_args.election(&self.files).plan(Purpose::Sums, Digests::Skip))?;
-        let size = InputSize::new(&plan.count?, plan.has_explicit_papers.is_some());
-        Ok((plan.files.into_iter().map(|(path, _)| path.to_path_buf()).collect(), size, JobOutput::Sums))
+        let files = plan.files.iter().map(|(path, _)| path.to_path_buf()).collect();
+        Ok(Round::new(JobOutput::Sums, files, &plan.count?, plan.has_explicit_papers.is_some()))
     }
 
-    fn certify(&mut self, out: &Path, record: bool) -> Result<(Vec<PathBuf>, InputSize, JobOutput), Failure> {
+    fn certify(&mut self, out: &Path, record: bool) -> Result<Round, Failure> {
         let (counted, folder) = self.import.measure(record, || {
             let election = self.election_args.election(&self.files).option("provisional", true);
             let counted = election.count_to_write(Some(out))?;
@@ -111,11 +112,8 @@ impl Job {
         let documents = self.report.measure(record, || Documents::sharing(&certification, Some(decided.clone())))?;
         self.write.measure(record, || documents.write(out))?;
         let files = decided.loaded.sources.iter().map(|source| folder.join(&source.path)).collect();
-        Ok((
-            files,
-            InputSize::new(&decided.loaded, are_ballots),
-            if is_provisional { JobOutput::Provisional } else { JobOutput::Certified },
-        ))
+        let output = if is_provisional { JobOutput::Provisional } else { JobOutput::Certified };
+        Ok(Round::new(output, files, &decided.loaded, are_ballots))
     }
 
     /// Returns the JSON name, description and timings of each part of the job.
@@ -134,42 +132,42 @@ impl Job {
     fn totals(&self, kind: JobOutput) -> (u128, Option<u64>) {
         let parts = self.parts(kind);
         (
-            parts.iter().map(|(.., rounds)| rounds.median()).sum(),
-            parts.iter().filter_map(|(.., rounds)| rounds.memory()).max(),
+            parts.iter().map(|(.., timings)| timings.median()).sum(),
+            parts.iter().filter_map(|(.., timings)| timings.memory()).max(),
         )
     }
 
     pub(super) fn bytes(&self) -> u64 {
-        self.completed.as_ref().map_or(0, |(size, _)| size.bytes)
+        self.completed.as_ref().map_or(0, |round| round.bytes)
     }
 
     pub(super) fn print(&self, out: &mut impl Write) -> io::Result<()> {
-        let Some((size, kind)) = &self.completed else {
+        let Some(round) = &self.completed else {
             return writeln!(out, "No election can be decided from these ballots.");
         };
-        let (total, memory) = self.totals(*kind);
-        let goal = match kind {
+        let (total, memory) = self.totals(round.output);
+        let goal = match round.output {
             JobOutput::Sums => "the sums",
             JobOutput::Provisional => "provisional result",
             JobOutput::Certified => "certified result",
         };
         let memory_note = memory.map_or_default(|bytes| format!(", {} MiB", bytes >> 20));
-        writeln!(out, "{}, from file to {goal}: {} seconds{memory_note}.", size.describe(), format_seconds(total))?;
-        for (_, description, rounds) in self.parts(*kind) {
-            writeln!(out, "{:>10} s  {description}", format_seconds(rounds.median()))?;
+        writeln!(out, "{}, from file to {goal}: {} seconds{memory_note}.", round.describe(), format_seconds(total))?;
+        for (_, description, timings) in self.parts(round.output) {
+            writeln!(out, "{:>10} s  {description}", format_seconds(timings.median()))?;
         }
-        let (read, rate) = (self.read.median(), u128::from(size.rows) * 1_000_000_000 / total.max(1));
+        let (read, rate) = (self.read.median(), u128::from(round.rows) * 1_000_000_000 / total.max(1));
         let rate = if rate < 1_000_000 {
             numbers::whole(rate, Language::English)
         } else {
             format!("{} million", format_quotient(rate, 1_000_000))
         };
         let threads = if self.threads == 1 { "1 thread".to_owned() } else { format!("{} threads", self.threads) };
-        writeln!(out, "That is {rate} {} a second, on {threads}.", size.unit())?;
+        writeln!(out, "That is {rate} {} a second, on {threads}.", round.unit())?;
         if memory.is_none() {
             writeln!(out, "Memory is not measured: Saylau reads it from /proc of Linux, and cannot do so here.")?;
         }
-        let megabytes = format_quotient(u128::from(size.bytes), 1_000_000);
+        let megabytes = format_quotient(u128::from(round.bytes), 1_000_000);
         writeln!(
             out,
             "Only reading the {megabytes} MB takes {} seconds: no count can be faster.",
@@ -179,18 +177,18 @@ impl Job {
     }
 
     pub(super) fn json(&self) -> Option<Value> {
-        let (size, kind) = self.completed.as_ref()?;
-        let (total, memory) = self.totals(*kind);
-        let parts: Vec<Value> = self.parts(*kind).iter().map(|(name, _, rounds)| rounds.json(name)).collect();
+        let round = self.completed.as_ref()?;
+        let (total, memory) = self.totals(round.output);
+        let parts: Vec<Value> = self.parts(round.output).iter().map(|(name, _, timings)| timings.json(name)).collect();
         Some(json!({
-            "ends_with": match kind {
+            "ends_with": match round.output {
                 JobOutput::Sums => "sums",
                 JobOutput::Provisional => "provisional",
                 JobOutput::Certified => "certified",
             },
-            "rows": size.rows,
-            "stations": size.stations,
-            "constituencies": size.constituencies,
+            "rows": round.rows,
+            "stations": round.stations,
+            "constituencies": round.constituencies,
             "nanoseconds": saturating_u64(total),
             "memory_bytes": memory,
             "read_nanoseconds": saturating_u64(self.read.median()),
@@ -200,10 +198,12 @@ impl Job {
     }
 }
 
-impl InputSize {
-    fn new(loaded: &Loaded, are_ballots: bool) -> Self {
+impl Round {
+    fn new(output: JobOutput, files: Vec<PathBuf>, loaded: &Loaded, are_ballots: bool) -> Self {
         let contests = loaded.election.contests.iter();
         Self {
+            output,
+            files,
             rows: loaded.sources.iter().map(|source| source.rows_read).sum(),
             are_ballots,
             stations: loaded.counts.iter().map(|count| count.stations.len()).max().unwrap_or(0),
@@ -217,7 +217,7 @@ impl InputSize {
     }
 
     fn describe(&self) -> String {
-        let number = |number: u64| Phrases::of(Language::English).number(number);
+        let number = |number: u64| numbers::whole(number, Language::English);
         let rows = format!("{} {}", number(self.rows), self.unit());
         match (self.constituencies as u64, self.stations as u64) {
             (constituencies @ 2.., _) => format!("{rows} in {} constituencies", number(constituencies)),

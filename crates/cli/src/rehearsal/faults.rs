@@ -9,11 +9,12 @@ use std::fmt;
 use std::str::FromStr;
 
 use clap::ValueEnum;
+use saylau_i18n::message::Message;
 use saylau_tally::finding::Code;
 
 use super::protocols::Protocol;
 use super::random::Random;
-use super::{GenerateError, Settings, to_index};
+use super::{Settings, to_index};
 
 /// The random streams for faults in ballots and in protocols.
 const BALLOT_FAULTS_STREAM: u64 = 8;
@@ -165,7 +166,7 @@ pub(super) struct ProtocolFault {
 pub(super) fn protocol_faults(
     settings: &Settings,
     protocols: &[Vec<Option<Protocol>>],
-) -> Result<BTreeMap<(usize, usize), ProtocolFault>, GenerateError> {
+) -> Result<BTreeMap<(usize, usize), ProtocolFault>, Message> {
     let mut random = Random::new(settings.seed, &[PROTOCOL_FAULTS_STREAM]);
     let mut pairs = Vec::new();
     for (contest, protocols) in protocols.iter().enumerate() {
@@ -176,9 +177,7 @@ pub(super) fn protocol_faults(
     let faults = settings.faults.iter().filter(|(fault, _)| fault.is_protocol());
     let (wanted, available) = (faults.clone().map(|(_, count)| count).sum::<u64>(), pairs.len() as u64);
     if wanted > available {
-        return Err(GenerateError::Setting(format!(
-            "{wanted} protocols with a fault are more than the {available} protocols"
-        )));
+        return Err(Message::same(format!("{wanted} protocols with a fault are more than the {available} protocols")));
     }
     let mut chosen = BTreeMap::new();
     for (&fault, &count) in faults {

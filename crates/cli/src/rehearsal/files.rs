@@ -1,5 +1,6 @@
 //! The names and columns of the generated files.
 
+use saylau_i18n::message::msg;
 use saylau_tally::count::Account;
 use saylau_tally::election::{BallotOption, Election};
 
@@ -47,7 +48,7 @@ impl<'a> ContestFiles<'a> {
         for constituency in &contest.constituencies {
             for BallotOption { id, .. } in &constituency.options {
                 if is_ambiguous(id.as_str()) {
-                    return Err(GenerateError::Ambiguous { contest: contest.id.clone(), option: id.clone() });
+                    return Err(msg!("option-looks-invalid", option = id, contest = contest.id).into());
                 }
                 if !options.contains(&id.as_str()) {
                     options.push(id.as_str());

@@ -27,6 +27,7 @@ use std::fs::{self, File};
 use std::io::{self, BufWriter, Write};
 use std::path::Path;
 
+use saylau_i18n::message::{Message, msg};
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::Election;
 use saylau_tally::outcome::RecordedDecision;
@@ -221,8 +222,8 @@ impl Generator<'_> {
 }
 
 /// Returns an error if the settings contradict each other.
-fn validate_settings(settings: &Settings) -> Result<(), GenerateError> {
-    let error = |message: &str| Err(GenerateError::Setting(message.to_owned()));
+fn validate_settings(settings: &Settings) -> Result<(), Message> {
+    let error = |message: &str| Err(Message::same(message));
     let is_planted = |fault| settings.faults.get(&fault) > Some(&0);
     let Some(BallotSettings { columns, .. }) = &settings.ballots else {
         let needs_ballots =
@@ -256,14 +257,13 @@ fn validate_settings(settings: &Settings) -> Result<(), GenerateError> {
 fn validate_ballots(election: &Election, geography: &Geography) -> Result<(), GenerateError> {
     for (contest, groups) in election.contests.iter().zip(&geography.groups) {
         for group in groups {
-            let id = contest.id.clone();
             if let Some(ballots @ 1..) = group.totals.not_counted {
-                return Err(GenerateError::NotCounted { contest: id, ballots });
+                return Err(GenerateError::NotCounted { contest: contest.id.clone(), ballots });
             }
             let (ballots, stations) = (group.totals.in_boxes(), group.stations.len());
             if ballots < stations as u64 {
-                let place = contest.constituencies[group.constituency].id.clone();
-                return Err(GenerateError::TooManyStations { contest: id, place, ballots, stations });
+                let place = &contest.constituencies[group.constituency].id;
+                return Err(msg!("too-many-stations", contest = contest.id, ballots, place, stations).into());
             }
         }
     }

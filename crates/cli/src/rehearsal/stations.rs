@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use saylau_i18n::message::msg;
 use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::{Constituency, Contest, Election, Region, Round};
 use saylau_tally::sort::CompactSort;
@@ -61,15 +62,14 @@ impl Geography {
         let (BaseResult { election, counts, .. }, &Settings { seed, stations, scale, .. }) = (base, settings);
         let sums = counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>()?;
         let places = RegionWeights::new(election, &sums)?;
-        let mut groups = Vec::with_capacity(election.contests.len());
+        let (mut groups, mut home_regions) = (Vec::new(), Vec::new());
         for contest in &election.contests {
             let sums = sums.iter().find(|sums| sums.contest == contest.id);
             let sums = sums.filter(|sums| !sums.constituencies.is_empty());
-            let sums = sums.ok_or_else(|| GenerateError::NoResult { contest: contest.id.clone() })?;
+            let sums = sums.ok_or_else(|| msg!("generate-no-result", contest = contest.id))?;
             groups.push(station_groups(contest, sums, &places, scale)?);
+            home_regions.push(places.home_regions(contest, sums));
         }
-        let home_regions: Vec<Vec<Option<usize>>> =
-            election.contests.iter().map(|contest| places.home_regions(contest, &sums)).collect();
         let sizes = stations_per_region(&places, &groups, &home_regions, stations)?;
         let stations = create_stations(seed, election, &places, &groups, &home_regions, &sizes)?;
         for (contest, groups) in groups.iter_mut().enumerate() {
@@ -111,19 +111,17 @@ impl RegionWeights {
         Ok(Self { regions, populations })
     }
 
-    fn position(&self, contest: &Contest, region: &Id) -> Result<usize, GenerateError> {
-        let position = self.regions.iter().position(|known| &known.id == region);
-        position.ok_or_else(|| GenerateError::UnknownPlace { contest: contest.id.clone(), place: region.clone() })
+    fn position(&self, region: &Id) -> Option<usize> {
+        self.regions.iter().position(|known| &known.id == region)
     }
 
     /// Returns the region of each constituency, or `None` for a single constituency that spans all regions.
-    fn home_regions(&self, contest: &Contest, sums: &[ContestSums]) -> Vec<Option<usize>> {
+    fn home_regions(&self, contest: &Contest, sums: &ContestSums) -> Vec<Option<usize>> {
         let known = |constituency: &Constituency| {
-            let found = sums.iter().find(|sums| sums.contest == contest.id);
-            let found = found.and_then(|sums| sums.regions.get(&constituency.id)).filter(|regions| regions.len() == 1);
+            let found = sums.regions.get(&constituency.id).filter(|regions| regions.len() == 1);
             let found = found.and_then(|regions| regions.keys().next());
             let id = constituency.region.as_ref().or(found.filter(|_| contest.constituencies.len() > 1))?;
-            self.regions.iter().position(|region| &region.id == id)
+            self.position(id)
         };
         let constituencies = contest.constituencies.len();
         let spread = |index: usize| (constituencies > 1).then(|| index * self.regions.len() / constituencies);
@@ -144,11 +142,11 @@ fn station_groups(
     places: &RegionWeights,
     scale: u64,
 ) -> Result<Vec<StationGroup>, GenerateError> {
+    let unknown = |place: &Id| msg!("generate-unknown-place", contest = contest.id, place);
     let mut groups = Vec::new();
     for (id, count) in &sums.constituencies {
-        let constituency = contest.constituencies.iter().position(|known| &known.id == id);
-        let unknown = || GenerateError::UnknownPlace { contest: contest.id.clone(), place: id.clone() };
-        let constituency = constituency.ok_or_else(unknown)?;
+        let constituency =
+            contest.constituencies.iter().position(|known| &known.id == id).ok_or_else(|| unknown(id))?;
         let entitled = contest.constituencies[constituency].entitled;
         let group = |region, totals| StationGroup { constituency, region, totals, stations: Vec::new() };
         let regions = sums.regions.get(id).filter(|regions| {
@@ -158,7 +156,8 @@ fn station_groups(
         match regions {
             Some(regions) => {
                 for (region, count) in regions {
-                    groups.push(group(Some(places.position(contest, region)?), Totals::new(count, None, scale)?));
+                    let region = places.position(region).ok_or_else(|| unknown(region))?;
+                    groups.push(group(Some(region), Totals::new(count, None, scale)?));
                 }
             }
             None => groups.push(group(None, Totals::new(count, entitled, scale)?)),
@@ -197,7 +196,7 @@ fn stations_per_region(
     let needed = least.iter().sum::<u64>().max(1);
     let stations = stations.unwrap_or((ballots / BALLOTS_PER_STATION).min(MAX_DEFAULT_STATIONS).max(needed));
     if stations < needed {
-        return Err(GenerateError::TooFewStations { stations, least: needed });
+        return Err(msg!("too-few-stations", stations, least = needed).into());
     }
     let spare = stations - least.iter().sum::<u64>();
     let weights = weights.unwrap_or_else(|| places.populations.clone());
@@ -273,8 +272,7 @@ fn assign_runoff(
     contest: usize,
     follows: &Id,
 ) -> Result<(), GenerateError> {
-    let unknown =
-        || GenerateError::UnknownFirstRound { contest: contests[contest].id.clone(), follows: follows.clone() };
+    let unknown = || msg!("generate-unknown-first-round", contest = contests[contest].id, follows);
     let first = contests.iter().position(|first| &first.id == follows).ok_or_else(unknown)?;
     let second: Vec<Option<usize>> = contests[first]
         .constituencies
