@@ -6,7 +6,7 @@
 use std::borrow::Borrow;
 use std::collections::{BTreeMap, BTreeSet};
 
-use csv::ReaderBuilder;
+use csv::{ReaderBuilder, Terminator, WriterBuilder};
 
 use saylau_tally::count::{Account, ContestCount, ContestSums, Count, StationCount};
 use saylau_tally::election::Contest;
@@ -49,7 +49,7 @@ pub fn write(record: &Record, counts: &[impl Borrow<ContestCount>]) -> Result<Ve
 pub fn write_in_pieces(record: &Record, counts: &[impl Borrow<ContestCount>], out: Pieces) -> Result<(), Error> {
     let columns = Columns::new(record);
     let mut writer = RowWriter { bytes: Vec::new(), columns: &columns, out };
-    writer.write_header();
+    writer.write_header()?;
     for (count, sums) in counts.iter().zip(&record.sums) {
         let count: &ContestCount = count.borrow();
         let contest = record.election.contest(&count.contest).ok_or_else(|| mismatch_error(&count.contest, None))?;
@@ -90,8 +90,8 @@ pub fn read(bytes: &[u8], record: &Record) -> Result<Vec<ContestCount>, String> 
         let with_line = |error: String| format!("line {line}: {error}");
         let mut station = columns.parse_station(&counts[current].contest, &row).map_err(with_line)?;
         let merged_row = merged_by_key.get(&(&sums[current].contest, &station.constituency, &station.station)).copied();
-        let stations = merged_row.map_or(1, |merged_row| merged_row.stations.len() as u64);
-        if row.get(5).and_then(|stations| stations.parse().ok()) != Some(stations) {
+        let stations = merged_row.map_or(Some(1), |merged_row| u64::try_from(merged_row.stations.len()).ok());
+        if row.get(5).and_then(|stations| stations.parse().ok()) != stations {
             return Err(with_line(format!(
                 "column 6: `{}` is not the number of stations in this row",
                 row.get(5).unwrap_or_default()
@@ -115,7 +115,7 @@ fn restore_merged_row(row: &mut StationCount, merged_row: &MergedRow) -> Result<
     if row.region != merged_row.region {
         return Err("a region that differs from the record's merged row".to_owned());
     }
-    row.count.stations = merged_row.stations.len() as u64;
+    row.count.stations = u64::try_from(merged_row.stations.len()).unwrap_or(u64::MAX);
     for figure in row.count.accounts.values_mut() {
         figure.stations = row.count.stations;
     }
@@ -199,14 +199,13 @@ struct RowWriter<'a> {
 }
 
 impl RowWriter<'_> {
-    fn write_header(&mut self) {
+    fn write_header(&mut self) -> Result<(), Error> {
         let accounts = self.columns.accounts.iter().map(|account| account.name().to_owned());
         let options = self.columns.options.headers(heading);
-        for name in KEY_COLUMNS.into_iter().map(str::to_owned).chain(accounts).chain(options) {
-            write_cell(&mut self.bytes, &name);
-        }
-        self.bytes.pop();
-        self.bytes.push(b'\n');
+        let header = KEY_COLUMNS.into_iter().map(str::to_owned).chain(accounts).chain(options);
+        let mut writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(&mut self.bytes);
+        writer.write_record(header).map_err(|error| csv_error(&error))?;
+        writer.flush().map_err(|error| csv_error(&error))
     }
 
     fn write_contest(&mut self, contest: &Contest, count: &ContestCount, sums: &ContestSums) -> Result<(), Error> {
@@ -219,10 +218,10 @@ impl RowWriter<'_> {
             let Some(sum) = sums.constituencies.get(&constituency.id) else { continue };
             let level = if is_nationwide { "nation" } else { "constituency" };
             let ballot = Some(&constituency.id);
-            self.write_row(&contest.id, &RowKey { level, region: None, constituency: ballot }, sum, ballot)?;
+            self.write_row(&contest.id, &RowKey { level, region: None, constituency: ballot }, sum)?;
             for (region, sum) in sums.regions.get(&constituency.id).into_iter().flatten() {
                 let key = RowKey { level: "region", region: Some(region), constituency: ballot };
-                self.write_row(&contest.id, &key, sum, ballot)?;
+                self.write_row(&contest.id, &key, sum)?;
             }
         }
         for stations in count.stations.chunk_by(|a, b| a.constituency == b.constituency) {
@@ -245,10 +244,10 @@ impl RowWriter<'_> {
             if let Some(prefix) = prefixes.get(&region) {
                 self.bytes.extend_from_slice(prefix);
             } else {
-                self.write_key(contest, &RowKey { level: "station", region, constituency });
+                self.write_key(contest, &RowKey { level: "station", region, constituency })?;
                 prefixes.insert(region, self.bytes[start..].to_vec());
             }
-            write_id(&mut self.bytes, Some(station));
+            write_text(&mut self.bytes, Some(station))?;
             self.write_figures(count, &order)?;
         }
         Ok(())
@@ -269,7 +268,7 @@ impl RowWriter<'_> {
             nation.add(&sum).map_err(|_| Error::Overflow { contest: contest.id.to_string() })?;
         }
         let constituency = same_paper.then_some(&first.id);
-        self.write_row(
+        self.write_cells(
             &contest.id,
             &RowKey { level: "nation", region: None, constituency: None },
             &nation,
@@ -277,14 +276,18 @@ impl RowWriter<'_> {
         )
     }
 
+    fn write_row(&mut self, contest: &Id, key: &RowKey, count: &Count) -> Result<(), Error> {
+        self.write_cells(contest, key, count, key.constituency)
+    }
+
     /// Writes a row with the votes for the constituency `ballot`, or without votes if it is `None`.
-    fn write_row(&mut self, contest: &Id, key: &RowKey, count: &Count, ballot: Option<&Id>) -> Result<(), Error> {
+    fn write_cells(&mut self, contest: &Id, key: &RowKey, count: &Count, ballot: Option<&Id>) -> Result<(), Error> {
         let order = self.column_order(contest, ballot)?;
         if order.len() != count.votes.len() {
             return Err(mismatch_error(contest, ballot));
         }
-        self.write_key(contest, key);
-        write_id(&mut self.bytes, None);
+        self.write_key(contest, key)?;
+        write_text(&mut self.bytes, None)?;
         self.write_figures(count, &order)
     }
 
@@ -298,7 +301,7 @@ impl RowWriter<'_> {
             let mut cell = VoteCell { first_column: line.column, last_column: line.column, label: Vec::new(), option };
             if options.is_paired() {
                 cell.first_column -= 1;
-                write_id(&mut cell.label, Some(line.option));
+                write_text(&mut cell.label, Some(line.option))?;
             }
             order.push(cell);
         }
@@ -306,12 +309,12 @@ impl RowWriter<'_> {
         Ok(order)
     }
 
-    fn write_key(&mut self, contest: &Id, key: &RowKey) {
-        write_id(&mut self.bytes, Some(contest));
+    fn write_key(&mut self, contest: &Id, key: &RowKey) -> Result<(), Error> {
+        write_text(&mut self.bytes, Some(contest))?;
         self.bytes.extend_from_slice(key.level.as_bytes());
         self.bytes.push(b',');
-        write_id(&mut self.bytes, key.region);
-        write_id(&mut self.bytes, key.constituency);
+        write_text(&mut self.bytes, key.region)?;
+        write_text(&mut self.bytes, key.constituency)
     }
 
     /// Writes the numeric cells and ends the row.
@@ -347,19 +350,21 @@ impl RowWriter<'_> {
     }
 }
 
-/// Writes an escaped identifier, or an empty cell.
-fn write_id(bytes: &mut Vec<u8>, id: Option<&Id>) {
-    write_cell(bytes, &id.map_or_default(|id| cell::defuse(id.as_str())));
-}
-
-/// Writes a cell, in quotes if it needs them, followed by a comma.
-fn write_cell(bytes: &mut Vec<u8>, text: &str) {
-    if text.bytes().any(|byte| matches!(byte, b'"' | b',' | b'\r' | b'\n')) {
-        bytes.extend_from_slice(format!("\"{}\"", text.replace('"', "\"\"")).as_bytes());
-    } else {
+/// Writes a text cell followed by a comma.
+fn write_text(bytes: &mut Vec<u8>, id: Option<&Id>) -> Result<(), Error> {
+    let text = id.map_or_default(|id| cell::defuse(id.as_str()));
+    if !text.bytes().any(|byte| byte == b'"' || byte == b',' || byte.is_ascii_control()) {
         bytes.extend_from_slice(text.as_bytes());
+        bytes.push(b',');
+        return Ok(());
     }
-    bytes.push(b',');
+    let mut writer = WriterBuilder::new().terminator(Terminator::Any(b'\n')).from_writer(&mut *bytes);
+    writer.write_record([text.as_ref(), ""]).map_err(|error| csv_error(&error))?;
+    writer.flush().map_err(|error| csv_error(&error))?;
+    drop(writer);
+    // Remove the line terminator, since more cells follow.
+    bytes.pop();
+    Ok(())
 }
 
 /// Returns the header of an option's column: its identifier, with a suffix if that clashes with another column.
@@ -371,4 +376,8 @@ pub fn heading(option: &Id) -> String {
 
 fn mismatch_error(contest: &Id, constituency: Option<&Id>) -> Error {
     Error::DoesNotFit { contest: contest.to_string(), constituency: constituency.map_or_default(Id::to_string) }
+}
+
+fn csv_error(error: &dyn std::fmt::Display) -> Error {
+    Error::Document { file: "results.csv", reason: error.to_string() }
 }
