@@ -42,7 +42,6 @@ noun-counted-station = counted station
 station-not-in-constituency = no station `{ $station }` is counted in constituency `{ $constituency }`
 station-ambiguous = several constituencies have a station `{ $station }`
 hint-add-constituency-column = add the column `constituency`
-station-not-found = there is no such station
 votes-empty = the number of votes cannot be empty
 cell-not-integer = `{ $cell }` is not a whole number
 source-lists-file-twice = the source lists `{ $path }` twice

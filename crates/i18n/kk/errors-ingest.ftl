@@ -42,7 +42,6 @@ noun-counted-station = есептелген учаске
 station-not-in-constituency = `{ $constituency }` округінде есептелген `{ $station }` учаскесі жоқ
 station-ambiguous = `{ $station }` учаскесі бірнеше округте бар
 hint-add-constituency-column = `constituency` бағанын қосыңыз
-station-not-found = мұндай учаске жоқ
 votes-empty = дауыс саны бос болмауы тиіс
 cell-not-integer = `{ $cell }` бүтін сан емес
 source-lists-file-twice = дереккөзде `{ $path }` файлы екі рет көрсетілген

@@ -42,7 +42,6 @@ noun-counted-station = учтённый участок
 station-not-in-constituency = в округе `{ $constituency }` нет учтённого участка `{ $station }`
 station-ambiguous = участок `{ $station }` есть в нескольких округах
 hint-add-constituency-column = добавьте столбец `constituency`
-station-not-found = такого участка нет
 votes-empty = число голосов не может быть пустым
 cell-not-integer = `{ $cell }` не целое число
 source-lists-file-twice = файл `{ $path }` указан в источнике дважды

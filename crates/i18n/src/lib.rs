@@ -20,7 +20,6 @@ mod macros;
 pub mod message;
 pub mod number_words;
 pub mod numbers;
-mod phrases;
 pub mod shell;
 mod tally_errors;
 pub mod wording;
@@ -31,12 +30,13 @@ use std::collections::BTreeMap;
 use fluent_bundle::FluentArgs;
 use jiff::civil::Date;
 
+use saylau_tally::count::Account;
+use saylau_tally::law::Citation;
 use saylau_tally::outcome::Value;
-use saylau_tally::text::{Id, Language};
+use saylau_tally::text::{Id, Language, Text};
 
 pub use catalogue::Key;
 pub use law_error::render_law_error;
-pub use phrases::Phrases;
 
 /// Joins names with commas, or with semicolons if a name contains a comma: `Kyle, Rupert; Shaw, Beth`.
 fn listed(names: impl Iterator<Item = String>) -> String {
@@ -74,7 +74,7 @@ impl Words {
     /// Formats a message with variables. Use [`tr!`], which checks them.
     pub fn format(&self, key: Key, variables: &[(&str, &dyn Variable)]) -> String {
         let add = |values, (name, value): &(&str, &dyn Variable)| value.add_to(values, name, self);
-        self.say(key.name(), &variables.iter().fold(Values::default(), add))
+        self.render(key, None, &variables.iter().fold(Values::default(), add)).unwrap_or_default()
     }
 
     /// Returns the message's short heading, or the key if it has none.
@@ -97,9 +97,53 @@ impl Words {
         Key::find(key).is_some()
     }
 
+    /// Formats an integer with thousands separators.
+    pub fn whole(&self, number: u64) -> String {
+        numbers::whole(number, self.language)
+    }
+
+    /// Formats a date.
+    pub fn date(&self, date: Date) -> String {
+        numbers::date(date, self.language)
+    }
+
+    /// Returns the translation of a name or title.
+    pub fn translate(&self, text: &Text) -> String {
+        text.get(self.language).to_owned()
+    }
+
+    /// Returns the name of a line of the protocol.
+    pub fn account(&self, account: Account) -> String {
+        self.message(&format!("account-{}", account.name()))
+    }
+
+    /// Returns the heading of the findings with this code.
+    pub fn finding_heading(&self, code: &str) -> String {
+        self.heading(&format!("finding-{code}"))
+    }
+
+    /// Appends a citation in brackets to `text`.
+    pub fn cite(&self, text: &str, citation: &Citation) -> String {
+        format!("{text} [{}]", citation::format(citation, self))
+    }
+
+    /// Formats a message that has one numeric variable and is chosen at run time.
+    pub fn say_number(&self, key: &str, name: &str, number: u64) -> String {
+        self.say(key, &Values::default().number(name, number, self))
+    }
+
+    /// Formats a message that has one text variable and is chosen at run time.
+    pub fn say_text(&self, key: &str, name: &str, text: &str) -> String {
+        self.say(key, &Values::default().text(name, text))
+    }
+
     fn find(&self, key: &str, attribute: Option<&str>, values: &Values) -> Option<String> {
+        self.render(Key::find(key)?, attribute, values)
+    }
+
+    fn render(&self, key: Key, attribute: Option<&str>, values: &Values) -> Option<String> {
         let arguments: FluentArgs = values.0.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
-        let text = Key::find(key)?.format(self.language, attribute, &arguments)?;
+        let text = key.format(self.language, attribute, &arguments)?;
         Some(with_one_stop(text.unwrap_or_else(|text| without_gaps(&text))))
     }
 }
@@ -263,7 +307,6 @@ mod tests {
     use std::fs;
     use std::path::Path;
 
-    use saylau_tally::count::Account;
     use saylau_tally::finding::Code;
     use saylau_tally::law::{Edition, messages};
 

@@ -1,7 +1,7 @@
 //! Validation that runs before an election is decided. Options that would have no effect are rejected, because the user
 //! expects them to apply.
 
-use saylau_i18n::Phrases;
+use saylau_i18n::Words;
 use saylau_i18n::message::{Message, msg};
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{DraftChoices, Open};
@@ -190,8 +190,8 @@ pub fn require_complete(plan: &Plan) -> Result<(), Error> {
     }
     if !plan.open.is_empty() {
         let open = Message::in_each_language(|language| {
-            let phrases = Phrases::of(language);
-            let open = plan.open.iter().map(|open| phrases.message(&format!("init-open-{}", open.name())));
+            let words = Words::of(language);
+            let open = plan.open.iter().map(|open| words.message(&format!("init-open-{}", open.name())));
             open.collect::<Vec<_>>().join("; ")
         });
         return Err(msg!("outcome-needs-facts", open).into());

@@ -10,7 +10,7 @@ use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language};
 
 use crate::comparison::ComparedFinding;
-use crate::format::{WordsExt, csv_writer, render_error};
+use crate::format::{csv_writer, render_error};
 use saylau_i18n::{Values, Words, tr};
 use saylau_record::cell;
 use saylau_record::error::Error;

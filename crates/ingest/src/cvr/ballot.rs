@@ -1,6 +1,7 @@
 //! The format-independent ballot model (contests, choices, marks) and the [`BallotSink`] trait that consumes ballots.
 
-use rustc_hash::FxHashMap;
+use std::collections::HashMap;
+
 use saylau_manifest::SourceFlags;
 use saylau_sources::error::Error;
 use saylau_sources::sheet::{Row, Sheet};
@@ -48,8 +49,8 @@ impl Contest {
 #[derive(Default)]
 pub(crate) struct ContestRegistry {
     pub contests: Vec<Contest>,
-    by_key: FxHashMap<String, usize>,
-    pub choices: FxHashMap<(usize, String), usize>,
+    by_key: HashMap<String, usize>,
+    pub choices: HashMap<(usize, String), usize>,
 }
 
 impl ContestRegistry {

@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use crate::export::tables::{Column, Table};
 use crate::export::{EXPORT, PACKAGE, Source, format_digest, nist};
-use crate::format::{WordsExt, render_error};
+use crate::format::render_error;
 use saylau_i18n::{key, tr};
 use saylau_record::error::Error;
 

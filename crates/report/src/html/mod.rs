@@ -22,7 +22,7 @@ use saylau_tally::text::{Id, Language, is_control};
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Contest, ContestKind};
 
-use crate::format::{WordsExt, render_error};
+use crate::format::render_error;
 use crate::view::annulments::AnnulledFigures;
 use crate::view::chamber::Chamber;
 use crate::view::closeness::{self, Certain, MarginView};

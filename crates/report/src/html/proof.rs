@@ -5,7 +5,7 @@ use askama::Template;
 use saylau_tally::count::Account;
 use saylau_tally::text::Language;
 
-use crate::format::{WordsExt, render_error};
+use crate::format::render_error;
 use crate::html::{self, EmbeddedData};
 use crate::view::status::banner;
 use crate::view::{contest, titles};

@@ -10,7 +10,7 @@ use saylau_tally::finding::Severity;
 use saylau_tally::outcome::Step;
 use saylau_tally::text::Language;
 
-use crate::format::{WordsExt, render_error};
+use crate::format::render_error;
 use crate::html::{EmbeddedData, pieces};
 use crate::verify::Verifiable as _;
 use crate::view::inputs::InputsView;

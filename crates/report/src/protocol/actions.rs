@@ -11,7 +11,6 @@ use saylau_tally::text::Id;
 use super::blocks::{Block, Column, Section, prepend_heading};
 use super::reading::strip_advice;
 use crate::findings_csv;
-use crate::format::WordsExt;
 use crate::view::annulments::AnnulledFigures;
 use crate::view::corrections::{CorrectionRow, CorrectionsView};
 use crate::view::lower_commissions::{self, AcceptedRow};

@@ -12,7 +12,6 @@ use saylau_tally::text::Id;
 use super::blocks::{Block, Column, Section, prepend_heading};
 use super::contest::{ContestPart, Race};
 use super::reading;
-use crate::format::WordsExt;
 use crate::view::contest::{ConstituencyView, ballot_order, format_share, region_name, threshold};
 use crate::view::parts::PartsTable;
 use crate::view::regions::{base, base_is_all_ballots, pooled_note};

@@ -3,7 +3,6 @@
 
 use serde::Serialize;
 
-use crate::format::WordsExt;
 use saylau_i18n::{Words, number_words};
 use saylau_tally::text::visible;
 

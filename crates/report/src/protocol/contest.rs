@@ -11,7 +11,6 @@ use saylau_tally::outcome::{Determination, Step};
 
 use super::blocks::{Block, Column, Section, prepend_heading, spell_number};
 use super::reading::strip_advice;
-use crate::format::WordsExt;
 use crate::view::accounts;
 use crate::view::contest::{ConstituencyView, ContestView, ballot_order, format_share};
 use crate::view::list_results::ListResults;

@@ -7,7 +7,6 @@ use saylau_tally::text::Id;
 
 use super::blocks::Block;
 use super::contest::ContestPart;
-use crate::format::WordsExt;
 use crate::view::contest::is_question;
 use crate::view::titles;
 

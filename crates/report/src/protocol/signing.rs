@@ -3,7 +3,6 @@
 use saylau_tally::commission::{Commission, Member, Role};
 
 use super::blocks::{Block, Column};
-use crate::format::WordsExt;
 use crate::terminal::signatures::role_name;
 use saylau_i18n::{Values, Words, key, tr};
 use saylau_record::signatures::{Signatures, Standing};

@@ -13,7 +13,6 @@ use saylau_tally::text::{Id, Language, visible};
 
 use saylau_i18n::{Values, Words, key, numbers, tr};
 
-use crate::format::WordsExt;
 use crate::view::closeness::describe_change;
 use crate::view::{lookup, titles};
 

@@ -8,7 +8,6 @@ use saylau_tally::text::{Id, Language, visible};
 use crate::comparison::{
     ComparedContest, ComparedFigure, ComparedFigures, ComparedFinding, ComparedResult, Comparison, Presence,
 };
-use crate::format::WordsExt;
 use crate::view::corrections::{format_value, place_name};
 use crate::view::{lookup, standing, status, titles};
 use saylau_i18n::wording::Names;

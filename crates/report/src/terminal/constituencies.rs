@@ -7,7 +7,6 @@ use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Determination, Outcome};
 
-use crate::format::WordsExt;
 use crate::terminal::table::{self, Align};
 use crate::terminal::votes::Round;
 use crate::view::abstentions::Abstentions;

@@ -4,7 +4,6 @@ use jiff::civil::Date;
 use saylau_parliament::eligibility::{Check, Examination, Right, Verdict};
 use saylau_tally::text::Language;
 
-use crate::format::WordsExt;
 use saylau_i18n::citation::cited;
 use saylau_i18n::{Values, Words, tr, wording};
 use saylau_parliament::answers::put;

@@ -3,7 +3,6 @@
 use saylau_i18n::{Words, key, tr};
 use saylau_record::record::Record;
 
-use crate::format::WordsExt;
 use crate::terminal::table::{self, Align};
 use crate::view::contest;
 use crate::view::list_totals::{ListTotals, Total};

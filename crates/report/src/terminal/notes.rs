@@ -9,7 +9,6 @@ use saylau_record::state::State;
 use saylau_tally::finding::{Code, Severity};
 
 use crate::findings_csv;
-use crate::format::WordsExt;
 use crate::terminal::summary::Origin;
 use crate::terminal::table::Rows;
 use crate::view::{assumptions, law, lookup, rounds, status, titles};

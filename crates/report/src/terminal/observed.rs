@@ -6,7 +6,6 @@ use saylau_tally::text::{Id, Language, visible};
 
 use super::comparison::{MAX_LISTED, figure_line};
 use crate::comparison::ComparedFigure;
-use crate::format::WordsExt;
 use crate::observed::{Difference, Observation};
 use crate::view::corrections::place_name;
 use crate::view::titles;

@@ -4,7 +4,6 @@ use std::fmt::Write as _;
 
 use saylau_tally::text::Language;
 
-use crate::format::WordsExt;
 use crate::html;
 use saylau_i18n::{Values, Words, tr};
 use saylau_record::error::Error;

@@ -5,7 +5,6 @@ use std::fmt::Write as _;
 use saylau_tally::commission::{Commission, Member};
 use saylau_tally::text::{Id, Language};
 
-use crate::format::WordsExt;
 use crate::signing::{Signed, ToSign};
 use crate::terminal::audit::render_audit;
 use crate::terminal::summary::who_won;

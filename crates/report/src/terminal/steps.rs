@@ -4,7 +4,6 @@ use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Words, tr};
 use saylau_record::record::Record;
 
-use crate::format::WordsExt;
 use crate::terminal::votes::{self, Round};
 use crate::view::ranked::Ranked;
 use crate::view::{closeness, contest, lookup, rounds, titles};

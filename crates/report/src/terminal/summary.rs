@@ -13,7 +13,6 @@ use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::text::Language;
 
-use crate::format::WordsExt;
 use crate::shell::shell_word;
 use crate::terminal::table::{self, Align, Rows};
 use crate::terminal::votes::{self, Round};

@@ -6,7 +6,6 @@ use saylau_i18n::message::Message;
 use saylau_record::audit::record::FILE;
 use saylau_tally::text::{Language, visible};
 
-use crate::format::WordsExt;
 use crate::terminal::signatures;
 use crate::verify::{Check, CheckKind, Status, Verification};
 use crate::view::titles;

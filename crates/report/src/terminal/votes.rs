@@ -10,7 +10,6 @@ use saylau_tally::election::{Constituency, Contest, ContestKind};
 use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::text::Id;
 
-use crate::format::WordsExt;
 use crate::terminal::summary::share_base;
 use crate::terminal::table::{self, Align};
 use crate::view::abstentions::Abstentions;

@@ -6,7 +6,6 @@ use saylau_tally::count::{Account, Count, Figure};
 use saylau_tally::election::{Constituency, Contest, ContestKind};
 use saylau_tally::sort::CompactSort;
 
-use crate::format::WordsExt;
 use crate::view::abstentions::Abstentions;
 
 /// One row of the ballot accounts.

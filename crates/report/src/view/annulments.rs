@@ -13,7 +13,6 @@ use saylau_tally::law::{Citation, annulment_rule};
 use saylau_tally::outcome::Outcome;
 use saylau_tally::text::{Id, visible};
 
-use crate::format::WordsExt;
 use crate::view::contest::region_name;
 use crate::view::corrections::{figure_name, format_value};
 use crate::view::{accounts, rounds, titles};

@@ -8,7 +8,6 @@ use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
-use crate::format::WordsExt;
 use crate::view::contest::is_waiting;
 use crate::view::hemicycle::{self, Hemicycle};
 use crate::view::palette::Palette;

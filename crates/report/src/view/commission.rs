@@ -3,7 +3,6 @@
 use saylau_tally::commission::Commission;
 use saylau_tally::text::Id;
 
-use crate::format::WordsExt;
 use crate::terminal::signatures::role_name;
 use saylau_i18n::{Values, Words, key, tr};
 use saylau_record::signers::fingerprint_of;

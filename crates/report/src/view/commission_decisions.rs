@@ -14,7 +14,6 @@ use saylau_tally::law::{Edition, certainty};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
-use crate::format::WordsExt;
 use crate::view::{corrections, lookup, lower_commissions, notices, titles};
 
 /// The finding code for a station without a count.

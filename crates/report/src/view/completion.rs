@@ -1,6 +1,5 @@
 //! Names the result whose seats a repeat election or a by-election fills.
 
-use crate::format::WordsExt;
 use saylau_i18n::{Values, Words, citation, key};
 use saylau_record::record::Record;
 use saylau_tally::text::visible;

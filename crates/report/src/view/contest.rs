@@ -11,7 +11,6 @@ use saylau_tally::share::Threshold;
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
-use crate::format::WordsExt;
 use crate::terminal::summary;
 use crate::view::abstentions::Abstentions;
 use crate::view::accounts::{self, AccountRow};

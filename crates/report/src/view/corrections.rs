@@ -10,7 +10,6 @@ use saylau_tally::outcome::Outcome;
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, visible};
 
-use crate::format::WordsExt;
 use crate::view::lookup;
 use crate::view::replacement::{ProtocolView, ReplacementView};
 use crate::view::titles::place;

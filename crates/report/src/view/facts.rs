@@ -7,7 +7,6 @@ use saylau_tally::count::Account;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::finding::Severity;
 
-use crate::format::WordsExt;
 use crate::view::abstentions::Abstentions;
 use crate::view::commission_decisions::OmittedStations;
 use crate::view::{accounts, lookup};

@@ -8,7 +8,6 @@ use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{DecisionKind, Determination, ListSeats, Outcome, QuestionKind, RecordedDecision};
 use saylau_tally::sort::CompactSort;
 
-use crate::format::WordsExt;
 use crate::view::chamber::Chamber;
 use crate::view::contest::is_open;
 use crate::view::near_threshold::NearThreshold;

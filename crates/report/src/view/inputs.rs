@@ -7,7 +7,6 @@ use saylau_tally::outcome::{DecisionKind, RecordedDecision};
 use saylau_tally::text::{Id, Text};
 
 use crate::findings_csv;
-use crate::format::WordsExt;
 use crate::view::assumptions;
 use crate::view::corrections::place_name;
 use crate::view::mappings::MappingsView;

@@ -7,7 +7,6 @@ use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome, Step,
 use saylau_tally::text::Id;
 
 use super::contest::threshold;
-use crate::format::WordsExt;
 
 /// An index of a determination by list.
 pub(crate) struct ListResults<'d> {

@@ -11,7 +11,6 @@ use saylau_tally::outcome::{Comparison, ListSeats};
 use saylau_tally::rules::CustomRule;
 use saylau_tally::sort::CompactSort;
 
-use crate::format::WordsExt;
 use crate::terminal::summary;
 use crate::view::contest::{self, ConstituencyView, OptionRow};
 use crate::view::list_results::{ListResults, shortfall_note};

@@ -13,7 +13,6 @@ use saylau_tally::law::{Certainty, Edition, certainty};
 use saylau_tally::outcome::{Determination, Outcome, Step};
 use saylau_tally::text::{Id, Language};
 
-use crate::format::WordsExt;
 use crate::protocol::reading::strip_advice;
 use crate::terminal::summary;
 use crate::view::{commission_decisions, contest, lookup, rounds, standing, titles};

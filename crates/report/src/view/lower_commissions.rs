@@ -10,7 +10,6 @@ use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, visible};
 
 use crate::findings_csv;
-use crate::format::WordsExt;
 use crate::view::{inputs, titles};
 
 /// A finding that a lower commission accepted.

@@ -10,7 +10,6 @@ use saylau_tally::outcome::{Comparison, Determination, Outcome};
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
-use crate::format::WordsExt;
 use crate::view::contest::{self, ballot_order};
 use crate::view::near_threshold::NearThreshold;
 use crate::view::palette::Palette;

@@ -7,7 +7,6 @@ use saylau_tally::election::BallotOption;
 use saylau_tally::mapping::{Column, Layout, Mapping};
 use saylau_tally::text::Id;
 
-use crate::format::WordsExt;
 use crate::view::titles;
 use saylau_i18n::{Words, key, tr};
 use saylau_record::record::Record;

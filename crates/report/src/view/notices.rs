@@ -5,7 +5,6 @@ use saylau_record::record::Record;
 use saylau_tally::election::{Constituency, Contest, Role, Round};
 use saylau_tally::text::{Id, visible};
 
-use crate::format::WordsExt;
 use crate::view::annulments::{self, first_names};
 use crate::view::{rounds, titles};
 

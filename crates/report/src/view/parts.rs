@@ -7,7 +7,6 @@ use saylau_tally::count::{Account, Count};
 use saylau_tally::election::{Constituency, Contest};
 use saylau_tally::text::visible;
 
-use crate::format::WordsExt;
 use crate::view::abstentions::Abstentions;
 use crate::view::{accounts, assumptions, titles};
 

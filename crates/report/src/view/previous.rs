@@ -3,7 +3,6 @@
 use saylau_tally::election::Role;
 use saylau_tally::text::Id;
 
-use crate::format::WordsExt;
 use crate::view::contest::{self, ballot_order};
 use crate::view::list_results::ListResults;
 use crate::view::palette::Palette;

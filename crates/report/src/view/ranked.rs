@@ -3,7 +3,6 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use crate::format::WordsExt;
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Values, Words, key, numbers, tr};
 use saylau_record::record::Record;

@@ -6,7 +6,6 @@ use saylau_tally::outcome::Determination;
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
-use crate::format::WordsExt;
 use crate::view::contest::{format_share, region_name, threshold};
 use saylau_i18n::{Words, numbers, tr};
 use saylau_record::record::Record;

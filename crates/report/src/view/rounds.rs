@@ -11,7 +11,6 @@ use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Determination, Value};
 use saylau_tally::text::Id;
 
-use crate::format::WordsExt;
 use crate::view::titles::is_majilis;
 
 /// Returns the first round of a contest, which may be the contest itself.

@@ -2,7 +2,6 @@
 
 use saylau_tally::outcome::{Step, Value};
 
-use crate::format::WordsExt;
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Words, citation, key, tr};
 

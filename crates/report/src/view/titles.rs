@@ -10,7 +10,6 @@ use saylau_tally::law::Edition;
 use saylau_tally::outcome::Determination;
 use saylau_tally::text::{Id, Language, Text};
 
-use crate::format::WordsExt;
 use crate::view::rounds;
 
 fn is_placeholder(title: &Text, id: &Id) -> bool {
