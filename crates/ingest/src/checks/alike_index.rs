@@ -102,8 +102,6 @@ fn add_deletions(keys: &mut Vec<u64>, context: u64, letters: &[char], start: usi
 
 #[cfg(test)]
 mod tests {
-    use saylau_testing::Like;
-
     use super::*;
 
     /// Returns names that are a few random edits away from some originals.
