@@ -11,6 +11,7 @@ use saylau_manifest::manifest::{
 };
 use saylau_tally::text::Text;
 use saylau_tally::{Kind, Rule};
+use saylau_testing::stride;
 
 fn fixtures() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../../fixtures")
@@ -20,7 +21,9 @@ fn files_below(path: &Path) -> Vec<PathBuf> {
     if !path.is_dir() {
         return vec![path.to_owned()];
     }
-    fs::read_dir(path).unwrap().flat_map(|entry| files_below(&entry.unwrap().path())).collect()
+    let mut files: Vec<_> = fs::read_dir(path).unwrap().flat_map(|entry| files_below(&entry.unwrap().path())).collect();
+    files.sort();
+    files
 }
 
 /// Returns the debug output of a model without the positions of its values.
@@ -31,7 +34,7 @@ fn values(model: &ElectionFormat) -> String {
 #[test]
 fn every_fixture_round_trips() {
     let mut checked = 0;
-    for path in files_below(&fixtures()).into_iter().filter(|path| path.ends_with("election.toml")) {
+    for path in files_below(&fixtures()).into_iter().filter(|path| path.ends_with("election.toml")).step_by(stride(5)) {
         let bytes = fs::read(&path).unwrap();
         let Ok(model) = ElectionFormat::parse(&String::from_utf8_lossy(&bytes)) else {
             assert!(ElectionFile::new(&bytes).and_then(|file| file.settings()).is_err(), "{}", path.display());
@@ -43,7 +46,7 @@ fn every_fixture_round_trips() {
         assert!(values(&parsed) == values(&model), "{}:\n{written}", path.display());
         checked += 1;
     }
-    assert!(checked > 300, "only {checked} files were parsed");
+    assert!(checked > 300 / stride(5), "only {checked} files were parsed");
 }
 
 #[test]

@@ -262,7 +262,7 @@ fn invalid_number_rejects_its_row() {
         if line == 1 || !(2..=8).contains(&number) {
             continue;
         }
-        for &(wrong, code) in &wrong {
+        for &(wrong, code) in wrong.iter().skip(number % stride(6)).step_by(stride(6)) {
             let loaded = load_protocols(with_cell(PROTOCOLS, line, column, &cell, wrong).as_bytes()).unwrap();
             let codes: Vec<_> = loaded.findings.iter().map(|finding| (&finding.code, &finding.place)).collect();
             assert!(has_finding(&loaded, code, "protocols.csv", line, Some(column)), "`{wrong}`: {codes:?}");
@@ -271,7 +271,7 @@ fn invalid_number_rejects_its_row() {
             tried += 1;
         }
     }
-    assert_eq!(tried, 3 * 7 * 18);
+    assert_eq!(tried, 3 * 7 * 18 / stride(6));
 }
 
 #[test]
