@@ -5,7 +5,7 @@ use std::fs;
 use saylau_ingest::{Loaded, load};
 use saylau_record::digest::sha256;
 use saylau_record::proof::{Proof, Wanted, prove};
-use saylau_record::record::record_at;
+use saylau_record::record::read_record_at;
 use saylau_record::signatures::Standing;
 use saylau_report::{Documents, SignWith, ToSign, Verification, verify};
 use saylau_tally::text::Id;
@@ -212,7 +212,7 @@ fn proofs() -> Vec<(usize, Proof)> {
     RESULTS.with(|results| {
         let of_result = |(number, result): (usize, &Written)| {
             let out = result.folder.path().join("out");
-            let record = record_at(&out).unwrap();
+            let record = read_record_at(&out).unwrap();
             let bytes = fs::read(out.join("record.json")).unwrap();
             let rows = fs::read(out.join("results.csv")).unwrap();
             let stations = ["1", "2", "3", "4", "station"].into_iter().filter_map(|station| Id::new(station).ok());
@@ -234,11 +234,11 @@ fn proof(bytes: &[u8]) {
     match claimed.to_bytes() {
         Ok(bytes) => assert_eq!(Proof::read(&bytes).unwrap(), claimed),
         // A number that cannot be serialised cannot be part of a valid proof.
-        Err(_) => return assert!(claimed.holds_for_root(&claimed.root).is_err()),
+        Err(_) => return assert!(claimed.verify_with_root(&claimed.root).is_err()),
     }
     PROOFS.with(|proofs| {
         for (_, genuine) in proofs {
-            if claimed.holds_for_root(&genuine.root).is_ok() {
+            if claimed.verify_with_root(&genuine.root).is_ok() {
                 let of_root = |proof: &Proof| proof.root == genuine.root;
                 let same = proofs.iter().any(|(_, other)| of_root(other) && other.subject == claimed.subject);
                 // Proofs of higher-level places are also valid, but only those of stations are listed here.

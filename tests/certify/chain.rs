@@ -4,7 +4,7 @@ use std::fs;
 
 use saylau::{Election, Files, Input, Language};
 use saylau_record::private_key::PrivateKey;
-use saylau_record::record::{Record, record_at};
+use saylau_record::record::{Record, read_record_at};
 use saylau_testing::Like;
 use serde_json::Value;
 
@@ -40,7 +40,7 @@ impl Workdir {
     }
 
     pub(super) fn record(&self, result: &str) -> Record {
-        record_at(&self.path().join(result)).unwrap()
+        read_record_at(&self.path().join(result)).unwrap()
     }
 
     #[track_caller]
@@ -140,7 +140,9 @@ fn summary_table_is_published_and_checked() {
     dir.stdout("export total-result --out tables");
     assert!(dir.read("tables/parts.csv").contains(",nation,B,Elm,850\n"));
     dir.save("turned/record.json", dir.read("turned/record.json").replace("[70,850,70]", "[71,850,70]"));
-    assert!(record_at(&dir.path().join("turned")).unwrap_err().to_string().contains_like("@expected-rows-add-up()"));
+    assert!(
+        read_record_at(&dir.path().join("turned")).unwrap_err().to_string().contains_like("@expected-rows-add-up()")
+    );
 }
 
 #[test]
@@ -238,7 +240,7 @@ fn runoff_aggregates_with_or_without_first_round() {
     let second = "station,on_list,invalid,Elm,Ash\n3,900,2,290,310\n4,800,1,200,210\n";
     dir.sign_part("B2", second, "--kind president --date 2005-12-18 --round 2");
     dir.sign_part("B3", second, "--kind president --date 2005-12-18");
-    dir.assert_stops("first-election A2", 3, "@finding-part-missing(part=B, vote=other)");
+    dir.assert_stops("first-election A2", 3, "@finding-part-missing(part=B, vote=contest-2)");
     for line in [
         "A2 B B2 --lower-commissions lower",
         "A2 B --second-round B3 --lower-commissions lower",

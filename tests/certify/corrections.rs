@@ -190,7 +190,7 @@ fn correction_does_not_reveal_merged_row() {
     fs::write(&toml, fs::read_to_string(&toml).unwrap() + secrecy).unwrap();
     let certify = [Path::new("certify"), &election, Path::new("--out"), &out, Path::new("--merge-small")];
     assert_eq!(saylau(certify).code, Some(0));
-    let corrections = saylau_record::record::record_at(&out).unwrap().corrections.unwrap();
+    let corrections = saylau_record::record::read_record_at(&out).unwrap().corrections.unwrap();
     assert_eq!((corrections.withheld[0].line, corrections.withheld[0].row.as_str()), (2, "1+2"));
     assert!(corrections.made.iter().all(|made| !["1", "2"].contains(&made.correction.station.as_str())));
 }

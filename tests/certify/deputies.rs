@@ -1,7 +1,7 @@
 //! Tests which candidates fill the seats of party lists.
 
 use saylau::{Election, Input, Language};
-use saylau_record::record::record_at;
+use saylau_record::record::read_record_at;
 use saylau_testing::Like;
 
 use super::Workdir;
@@ -46,7 +46,7 @@ fn list_order_decides_in_2004_and_short_list_leaves_vacancies() {
         assert!(text.contains("Pine") && !text.contains("Alder"));
     }
     dir.save("out/record.json", dir.read("out/record.json").replace(r#""name":"Reed""#, r#""name":"Rush""#));
-    assert!(record_at(&dir.path().join("out")).unwrap_err().to_string().contains_like("@expected-list-names()"));
+    assert!(read_record_at(&dir.path().join("out")).unwrap_err().to_string().contains_like("@expected-list-names()"));
 }
 
 #[test]

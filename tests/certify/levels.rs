@@ -5,7 +5,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use saylau_record::private_key::PrivateKey;
-use saylau_record::record::{Record, record_at};
+use saylau_record::record::{Record, read_record_at};
 use saylau_record::signers::commission_sha256;
 use saylau_record::sshsig;
 use serde_json::Value;
@@ -33,7 +33,7 @@ fn certify(folder: &Path, out: &Path, members: &[&str], more: &[&str]) -> Record
     words.extend(more.iter().map(PathBuf::from));
     let run = saylau(words);
     assert_eq!(run.code, Some(0), "{}: {}", folder.display(), run.stderr);
-    record_at(out).unwrap()
+    read_record_at(out).unwrap()
 }
 
 /// Copies the files of a result that the higher commission needs.
@@ -112,9 +112,9 @@ fn district_fixtures_are_up_to_date() {
         }
         // The stored result may come from another version, as it could on election night.
         let [made, held] = [&out, &place].map(|result| {
-            let record = record_at(result).unwrap();
+            let record = read_record_at(result).unwrap();
             let results = fs::read_to_string(result.join("results.csv")).unwrap();
-            (Record { program: String::new(), renewed_from: None, ..record }, results)
+            (Record { program: String::new(), original_sha256: None, ..record }, results)
         });
         assert!(made == held, "{district} is not up to date; make it again with SAYLAU_BLESS=1");
     }

@@ -4,7 +4,7 @@ use std::fmt::Write;
 use std::ops::RangeInclusive;
 use std::path::Path;
 
-use saylau_record::record::record_at;
+use saylau_record::record::read_record_at;
 use saylau_record::results_csv;
 use saylau_record::signers::commission_sha256;
 use saylau_testing::Like;
@@ -61,7 +61,7 @@ fn more_options_use_column_pairs_and_verify() {
 #[test]
 fn legacy_records_keep_column_per_option() {
     let dir = certified(128);
-    let mut record = record_at(&dir.path().join("out")).unwrap();
+    let mut record = read_record_at(&dir.path().join("out")).unwrap();
     let counts = results_csv::read(dir.read("out/results.csv").as_bytes(), &record).unwrap();
     record.program = "saylau 0.6.0".to_owned();
     let results = results_csv::write(&record, &counts).unwrap();
@@ -82,7 +82,7 @@ fn audit_sheet_pairs_must_stay_in_order() {
     };
     let swapped = assess(format!("\"Elm, {at}\",{at},Ash {at},{votes},x,x,0\n"));
     assert!(
-        swapped.stderr.contains_like(&format!("@audit-option-order(line=2, column=option_1, option=Ash {at})")),
+        swapped.stderr.contains_like(format!("@audit-option-order(line=2, column=option_1, option=Ash {at})")),
         "{}",
         swapped.stderr
     );

@@ -69,7 +69,7 @@ fn result_with_another_outcome_is_kept_and_named() {
         let printed = dir.save("t.csv", second).output(&command);
         assert!(
             printed.contains_like("@headline-president(option=Elm)")
-                && printed.contains_like(&format!("@result-replaces-outcome(path={kept})")),
+                && printed.contains_like(format!("@result-replaces-outcome(path={kept})")),
             "{printed}"
         );
         assert_eq!(dir.read(&format!("{kept}/record.json")), record);

@@ -76,7 +76,7 @@ fn ballot_count_is_not_silently_elected() {
         let run = with_table(&text).run(&format!("certify {TWO_SEATS} --out out"), &[]);
         assert!(
             run.stdout.starts_with("Ann Ash and Cy Oak")
-                || run.stderr.contains_like(&format!("@ask-name-candidate(name={line})")),
+                || run.stderr.contains_like(format!("@ask-name-candidate(name={line})")),
             "{}",
             run.output()
         );
@@ -89,7 +89,7 @@ fn ballot_count_is_not_silently_elected() {
     ] {
         let text = format!("Candidate,Votes\n{rows}");
         assert!(
-            with_table(&text).certify_error(TWO_SEATS, 2).contains_like(&format!("@ask-name-candidate(name={line})"))
+            with_table(&text).certify_error(TWO_SEATS, 2).contains_like(format!("@ask-name-candidate(name={line})"))
         );
         assert_elects_ash_and_oak(&text, &[&format!("--skip=Candidate={line}")]);
     }

@@ -1,6 +1,6 @@
 //! Tests that the terminal, the report and the protocol state the outcome first, once, and accurately.
 
-use saylau_testing::{Like, assert_like};
+use saylau_testing::{Like, assert_in_order, assert_like};
 
 use super::{Workdir, numbered};
 
@@ -228,13 +228,13 @@ fn protocol_contains_only_signable_content() {
     dir.stdout("protocol out --lang en");
     let protocol = dir.read("out-protocol.html");
     let parts = [
-        "Voters on the lists",
+        "@account-on_list()",
         "57.50%",
         "<b>239</b>",
         "@headline-president(option=Berikova)",
         "@protocol-signatures()",
     ];
-    assert!(parts.map(|part| protocol.find(part).expect(part)).is_sorted());
+    assert_in_order(&protocol, &parts);
     let last = protocol.split("<section").find(|section| section.contains_like(parts[4])).unwrap();
     assert!(last.contains_like(parts[3]), "the signatures stand with the decision");
     for unfit in ["not signed", "the record is valid", "@account-blank()"] {

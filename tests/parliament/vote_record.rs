@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::fit::misfit;
+use crate::fit::find_violation;
 use crate::program::{Run, fixtures, saylau};
 use saylau_testing::{Like, stride};
 use serde_json::{Value, json};
@@ -212,7 +212,7 @@ fn vote_records_match_schema() {
     let scratch = tempfile::tempdir().unwrap();
     for (folder, _) in votes() {
         let record = record_of(&folder, scratch.path());
-        assert_eq!(misfit(&record, &schema, &schema, &folder.display().to_string()), None);
+        assert_eq!(find_violation(&record, &schema, &schema, &folder.display().to_string()), None);
     }
 }
 
@@ -238,11 +238,11 @@ fn schema_rejects_missing_unknown_and_invalid_fields() {
         let mut other = record.clone();
         let (parent, name) = place.rsplit_once('/').unwrap();
         other.pointer_mut(parent).unwrap()[name] = value;
-        assert!(misfit(&other, &schema, &schema, "record").is_some(), "{place}");
+        assert!(find_violation(&other, &schema, &schema, "record").is_some(), "{place}");
     }
     for member in record.as_object().unwrap().keys().filter(|member| *member != "title") {
         let mut other = record.clone();
         other.as_object_mut().unwrap().remove(member);
-        assert!(misfit(&other, &schema, &schema, "record").is_some(), "without {member}");
+        assert!(find_violation(&other, &schema, &schema, "record").is_some(), "without {member}");
     }
 }

@@ -8,7 +8,7 @@ use saylau_testing::Like;
 use serde_json::{Value, json};
 use tempfile::TempDir;
 
-use crate::fit::misfit;
+use crate::fit::find_violation;
 use crate::program::{Run, fixtures, saylau_in};
 
 const SEED: &str = "271828182845904523536028";
@@ -66,7 +66,7 @@ impl Certified {
     fn assess(&self) -> Run {
         let run = self.run(&["audit", "assess", "result", "result-audit/counts.csv", "--seed", SEED]);
         let record: Value = serde_json::from_str(&self.read("audit.json")).unwrap();
-        assert_eq!(misfit(&record, &schema(), &schema(), "audit"), None);
+        assert_eq!(find_violation(&record, &schema(), &schema(), "audit"), None);
         run
     }
 
@@ -135,6 +135,26 @@ fn errors_enlarge_sample_and_altered_result_is_rejected() {
 }
 
 /// Four of seven members sign the audit, and a verifier with independently obtained keys recomputes it.
+/// Asserts that the schema rejects unknown keys and invalid values in an audit record.
+fn assert_schema_rejects_changes(record: &str) {
+    for (place, value) in [
+        ("/host", json!("a machine")),
+        ("/bound", json!("valid")),
+        ("/seed", json!("123")),
+        ("/risk", json!(0)),
+        ("/draws", json!(10_001)),
+        ("/plan/more", json!(1)),
+        ("/differences/0/found", json!([-1])),
+        ("/conclusion/kind", json!("perhaps")),
+        ("/conclusion/because", json!({"kind": "too-many-draws"})),
+    ] {
+        let mut other: Value = serde_json::from_str(record).unwrap();
+        let (parent, name) = place.rsplit_once('/').unwrap();
+        other.pointer_mut(parent).unwrap()[name] = value;
+        assert!(find_violation(&other, &schema(), &schema(), "audit").is_some(), "{place}");
+    }
+}
+
 #[test]
 fn audit_is_signed_and_verified() {
     let nation = Certified::new("oddities/a-commission-of-seven", "200 --scale 500");
@@ -172,23 +192,7 @@ fn audit_is_signed_and_verified() {
     assert!(held.stdout.contains("✓ Confirmed") && held.stdout.contains_like("@audit-holds()"), "{}", held.stdout);
     let over = nation.assess();
     assert!(over.code == Some(2) && over.stderr.contains_like("@audit-is-signed()"), "{}", over.stderr);
-
-    for (place, value) in [
-        ("/host", json!("a machine")),
-        ("/bound", json!("valid")),
-        ("/seed", json!("123")),
-        ("/risk", json!(0)),
-        ("/draws", json!(10_001)),
-        ("/plan/more", json!(1)),
-        ("/differences/0/found", json!([-1])),
-        ("/conclusion/kind", json!("perhaps")),
-        ("/conclusion/because", json!({"kind": "too-many-draws"})),
-    ] {
-        let mut other: Value = serde_json::from_str(&nation.read("audit.json")).unwrap();
-        let (parent, name) = place.rsplit_once('/').unwrap();
-        other.pointer_mut(parent).unwrap()[name] = value;
-        assert!(misfit(&other, &schema(), &schema(), "audit").is_some(), "{place}");
-    }
+    assert_schema_rejects_changes(&nation.read("audit.json"));
 
     // A forger can recompute the digests but not the signatures. The discrepancy is reported before the signatures.
     let (record, counts) = (nation.read("audit.json"), nation.read("counts.csv"));

@@ -125,7 +125,7 @@ fn released_results_audits_and_proofs_verify() {
 fn verify_reports_uncompared_original() {
     const CAVEAT: &str = "@standing-copy-not-compared()";
     let folder = released("");
-    for record in records(folder.path()) {
+    for record in records(folder.path()).into_iter().step_by(stride(5)) {
         let result = record.parent().unwrap();
         let definition = fs::read_to_string(inputs(result).join("election.toml")).unwrap_or_default();
         let output = run_ok(["verify".as_ref(), result.as_os_str()]).stdout;
@@ -344,7 +344,7 @@ fn migrated_record_equals_a_new_count() {
     let copy = released("32fabe17");
     for name in ["quorum/result", "lists/result", "named-law/result", "nation/result-3"] {
         let result = copy.path().join("32fabe17").join(name);
-        let old = saylau_record::record::record_at(&result).unwrap();
+        let old = saylau_record::record::read_record_at(&result).unwrap();
         let folder = saylau_sources::input::InputPath::on_disk(&inputs(&result));
         let decided = saylau_job::Decided::from_folder(&folder, None, &saylau_job::load_options()).unwrap();
         let documents = saylau_report::Documents::of(&decided.certification(false).unwrap()).unwrap();

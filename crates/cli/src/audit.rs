@@ -173,7 +173,7 @@ fn plan(args: &AuditArgs) -> Result<Exit, Failure> {
     print(&render_audit_plan(&audited.record, &frame, &plan, args.limit(), lang)?)?;
     if plan.draws.is_some() {
         let command = format!("saylau audit draw {}{} --seed …", shell_word(&args.result), args.to_flags());
-        write!(stdout(), "{}\n  {command}\n", tr!(Words::of(lang), "audit-next"))?;
+        write!(stdout(), "{}\n  {command}\n", tr!(Words::new(lang), "audit-next"))?;
     }
     Ok(Exit::Success)
 }
@@ -230,7 +230,7 @@ fn assess(args: &AuditArgs, counts: &Path, draw_args: &DrawArgs) -> Result<Exit,
         resolve_terms(args, draw_args, &record)?
     } else {
         if args.risk.is_none() {
-            writeln!(stderr(), "{}", tr!(Words::of(args.lang.into()), "audit-no-draw"))?;
+            writeln!(stderr(), "{}", tr!(Words::new(args.lang.into()), "audit-no-draw"))?;
         }
         args.terms(draw_args)
     };

@@ -180,7 +180,7 @@ pub(crate) fn run(arguments: &Arguments, threads: Option<u16>) -> Result<Exit, F
 
 /// Creates a temporary folder. If this run is interrupted, the next run removes the folder.
 fn temp_folder() -> Result<Staging, saylau_record::error::Error> {
-    Staging::of(&std::env::temp_dir().join("saylau-bench"))
+    Staging::new(&std::env::temp_dir().join("saylau-bench"))
 }
 
 /// Prints a status message if stderr is a terminal and `--quiet` is not set.

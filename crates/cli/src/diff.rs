@@ -7,7 +7,7 @@ use saylau_i18n::message::msg;
 use saylau_ingest::{Digests, Loaded};
 use saylau_job::{Election, Purpose};
 use saylau_record::places::says_station;
-use saylau_record::record::record_at;
+use saylau_record::record::read_record_at;
 use saylau_report::{Observation, compare, render_comparison, render_observation};
 use saylau_sources::alike::fold;
 use saylau_tally::election::ContestKind;
@@ -109,7 +109,7 @@ fn restore_stations(loaded: &mut Loaded) -> bool {
 
 fn diff_observer(arguments: &Arguments, files: Election, format: MessageFormat) -> Result<Exit, Failure> {
     let (result, against, language) = (&arguments.first, arguments.against.as_ref(), arguments.lang.into());
-    let election = record_at(result)?.election;
+    let election = read_record_at(result)?.election;
     if let Some(id) = against.filter(|id| election.contest(id).is_none()) {
         let known: Vec<&str> = election.contests.iter().map(|contest| contest.id.as_str()).collect();
         return Err(msg!("against-contest-unknown", id, contests = known.join(", ")).into());
@@ -122,10 +122,10 @@ fn diff_observer(arguments: &Arguments, files: Election, format: MessageFormat) 
     if restore_stations(&mut loaded) || format == MessageFormat::Json {
         print_row_findings(&loaded.findings, &loaded.set_aside, language, format)?;
     } else {
-        print_input_report(&plan, &loaded, false, &Words::of(language))?;
+        print_input_report(&plan, &loaded, false, &Words::new(language))?;
     }
     let observed = (&loaded.election, &loaded.counts[..], &loaded.findings[..]);
-    let observation = Observation::of(result, against, observed, loaded.set_aside.len(), fold)?;
+    let observation = Observation::new(result, against, observed, loaded.set_aside.len(), fold)?;
     print_json_or(arguments.json, &observation, || render_observation(&observation, language))?;
     if observation.is_empty() {
         return Err(msg!("no-station-compared", path = result.join("results.csv").display()).into());

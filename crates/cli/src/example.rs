@@ -99,7 +99,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     if out.symlink_metadata().is_ok() {
         return Err(already_exists_error(out));
     }
-    let staging = Staging::of(out)?;
+    let staging = Staging::new(out)?;
     let staged = staging.join("folder");
     fs::create_dir(&staged).map_err(|error| io_error(&msg!("verb-make"), &staged, &error))?;
     for (name, content) in files {
@@ -108,7 +108,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     }
     staging.put("folder", out)?;
     let files: Vec<PathBuf> = files.iter().map(|(name, _)| out.join(name)).collect();
-    let words = Words::of(arguments.lang.into());
+    let words = Words::new(arguments.lang.into());
     let written = tr!(words, "init-written", file = out.to_string_lossy());
     let next = tr!(words, "init-then", command = arguments.what.next_command(out));
     report_written_files(&files, arguments.json.then(|| json!({})), &format!("{written}\n{next}\n"))

@@ -114,7 +114,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     }
     // Write to a staging folder: a national election takes a while, and a killed run must not leave files that block
     // the next one.
-    let staging = Staging::of(out)?;
+    let staging = Staging::new(out)?;
     let Generated { stations, ballots, bytes, faults } = generate(base, &settings, &staging.join("folder"))?;
     let definition = staging.join("folder/election.toml");
     fs::write(&definition, copy_settings(&fs::read_to_string(&definition)?, &loaded)?)?;

@@ -149,7 +149,7 @@ fn init_without_files(arguments: &Arguments, out: &Path, date: Date) -> Result<E
         .map(|(name, _)| name.as_str())
         .filter(|name| name.starts_with("protocols") || *name == "stations.csv");
     let tables = tables.collect::<Vec<_>>().join(", ");
-    let fill_in = tr!(Words::of(arguments.lang.into()), "init-fill-in", files = tables);
+    let fill_in = tr!(Words::new(arguments.lang.into()), "init-fill-in", files = tables);
     let texts: Vec<_> = files.iter().map(|(name, text)| (&**name, &**text)).collect();
     let written = election_folder::write_texts(out, &texts)?;
     report(arguments, out, &written, None, &Reading::default(), &[fill_in])
@@ -157,7 +157,7 @@ fn init_without_files(arguments: &Arguments, out: &Path, date: Date) -> Result<E
 
 /// Says what was written, what is open or assumed, and what to run next.
 fn summary_lines(language: Language, plan: Option<&Plan>, messages: &[String], out: &Path) -> Vec<String> {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let mut lines = vec![tr!(words, "init-written", file = out.join("election.toml").to_string_lossy())];
     let open = plan.map_or_default(|plan| plan.open.as_slice());
     if !open.is_empty() {

@@ -1,7 +1,7 @@
 //! `saylau law`: shows the rules and parameters of the law.
 
 use saylau_i18n::message::msg;
-use saylau_parliament::answers::{LawView, editions_apart, render_edition, render_editions_apart, render_law};
+use saylau_parliament::answers::{LawView, edition_differences, render_edition, render_editions_apart, render_law};
 use saylau_parliament::index::{self, Row, Wording};
 use saylau_parliament::votes::motion::Motion;
 use saylau_record::record;
@@ -86,7 +86,7 @@ fn rule_to_json(row: &Row) -> Value {
 }
 
 fn diff_to_json(from: &Edition, to: &Edition) -> Value {
-    let parameters = editions_apart(from, to);
+    let parameters = edition_differences(from, to);
     let parameters = parameters.iter().map(|(key, (before, after))| json!({ "key": key, "from": before, "to": after }));
     json!({ "from": from.name(), "to": to.name(), "parameters": parameters.collect::<Vec<_>>() })
 }

@@ -81,7 +81,7 @@ impl OutcomeArgs {
         let provisional = !decided.certification(false)?.can_be_certified();
         let documents = Documents::of(&decided.certification(provisional)?.with_merging(self.secrecy.merges_small()))?;
         if let Some(page) = &self.page {
-            write_page(&documents.page_alone()?, page, files)?;
+            write_page(&documents.standalone_page()?, page, files)?;
         }
         Ok(documents)
     }

@@ -4,7 +4,7 @@ use std::path::PathBuf;
 
 use saylau_i18n::message::{Message, msg};
 use saylau_record::proof::{Wanted, prove};
-use saylau_record::record::record_at;
+use saylau_record::record::read_record_at;
 use saylau_record::{put_files::put_files, result_file::result_file};
 use saylau_report::{proof_page, render_proved};
 use saylau_tally::text::Id;
@@ -61,7 +61,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     if is_in_folder(&arguments.out, &arguments.result) {
         return Err(msg!("proof-inside-result").into());
     }
-    let record = record_at(&arguments.result)?;
+    let record = read_record_at(&arguments.result)?;
     let read = |name: &str| result_file(&arguments.result.join(name));
     let bytes = read("record.json")?;
     let selection = Wanted {
@@ -71,7 +71,7 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         region: arguments.region.clone(),
     };
     let proof = prove(&record, &bytes, &read("results.csv")?, &selection)?;
-    let proved = proof.holds_for_record(&record, &bytes).map_err(|refusal| Message::same(refusal.to_string()))?;
+    let proved = proof.verify_with_record(&record, &bytes).map_err(|refusal| Message::same(refusal.to_string()))?;
     OutputKind::Proof.check_overwrite(&arguments.out)?;
     OutputKind::Page.check_overwrite(&page_path)?;
     put_files(&[(&arguments.out, &proof.to_bytes()?), (&page_path, &proof_page(&proof, &record)?)])?;

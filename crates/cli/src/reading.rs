@@ -88,7 +88,7 @@ fn paper_lines(is_closed: bool, all: &[BallotPaper], language: Language) -> Vec<
 /// Returns a draft's assumptions under a heading that asks the user to check them, or no lines if there are none.
 pub(crate) fn assumptions_to_check(plan: &Plan, language: Language) -> Vec<String> {
     let assumed = plan.assumptions(language);
-    let heading = (!assumed.is_empty()).then(|| tr!(Words::of(language), "init-check"));
+    let heading = (!assumed.is_empty()).then(|| tr!(Words::new(language), "init-check"));
     heading.into_iter().chain(assumed.iter().map(|line| format!("  {line}"))).collect()
 }
 

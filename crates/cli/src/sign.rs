@@ -79,9 +79,9 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     // With `--json`, prompt on stderr so that stdout contains only JSON.
     let mut out = if arguments.json { stderr() } else { stdout() };
     match &arguments.digest {
-        Some(digest) => to_sign.is_what_was_looked_at(digest)?,
+        Some(digest) => to_sign.check_digest(digest)?,
         None if io::stdin().is_terminal() && out.is_terminal() => {
-            write!(out, "{summary}{} ", tr!(Words::of(lang), "signatures-ask"))?;
+            write!(out, "{summary}{} ", tr!(Words::new(lang), "signatures-ask"))?;
             out.flush()?;
             summary.clear();
             let mut answer = String::new();

@@ -10,7 +10,7 @@ use rayon::prelude::*;
 use saylau_i18n::message::msg;
 use saylau_i18n::{Words, numbers, tr};
 use saylau_ingest::{Digests, Loaded};
-use saylau_record::cell::defuse;
+use saylau_record::cell::escape;
 use saylau_report::{Abstentions, Documents, FindingMessage, finding_messages, outcome_csv, rctab_summaries};
 use saylau_tally::Rule;
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
@@ -82,7 +82,7 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
         outcome.validate_rule(matches!(arguments.format, Format::Rctab))?;
     }
     let (words, output_format) =
-        (Words::of((*lang).into()), if arguments.json { Format::Json } else { arguments.format });
+        (Words::new((*lang).into()), if arguments.json { Format::Json } else { arguments.format });
     let may_be_ranked = is_stored || outcome.election_args.rule_args.rule.is_some_and(Rule::is_ranked);
     if matches!(output_format, Format::Rctab) && !may_be_ranked {
         return Err(msg!("rctab-needs-ranked-rule").into());
@@ -366,7 +366,7 @@ fn write_csv(out: impl Write, loaded: &Loaded) -> io::Result<()> {
             let accounts =
                 accounts.map(|(account, figure)| (format!("({})", account.name().replace('_', " ")), figure));
             for (name, figure) in options.chain(accounts) {
-                let cells = place.into_iter().chain([name.as_str()]).map(|cell| sanitise(&defuse(cell)));
+                let cells = place.into_iter().chain([name.as_str()]).map(|cell| sanitise(&escape(cell)));
                 writer.write_record(cells.chain([figure.to_string()]))?;
             }
         }

@@ -10,7 +10,7 @@ use saylau_job::{ChangedFiles, Members, announced_commission, recount};
 use saylau_record::known::{AllowedSigners, Known};
 use saylau_record::left_behind::left_behind;
 use saylau_record::proof::Proof;
-use saylau_record::record::record_at;
+use saylau_record::record::read_record_at;
 use saylau_record::result_file::result_file;
 use saylau_record::staging::parent;
 use saylau_report::{
@@ -123,7 +123,7 @@ pub(crate) fn run(arguments: &Arguments, format: MessageFormat) -> Result<Exit, 
 /// Applies `--commission`, `--members` and `--require-signatures`.
 fn check_commission(verification: &mut Verification, known: Option<&Known>, arguments: &Arguments) {
     if let Some(known) = known {
-        verification.hold_against(known);
+        verification.compare_with(known);
     }
     if let Some(members) = arguments.members {
         verification.require_members(members);
@@ -243,12 +243,12 @@ fn run_proof(path: &Path, arguments: &Arguments) -> Result<Exit, Failure> {
     }
     let bytes = read_limited(path)?;
     let record = match &arguments.record {
-        Some(result) => Some((record_at(result)?, result_file(&result.join("record.json"))?)),
+        Some(result) => Some((read_record_at(result)?, result_file(&result.join("record.json"))?)),
         None => None,
     };
     let checked = Proof::read(&bytes).and_then(|proof| {
-        let by_root = arguments.root.as_ref().map(|root| proof.holds_for_root(root)).transpose()?;
-        let by_record = record.map(|(record, bytes)| proof.holds_for_record(&record, &bytes)).transpose()?;
+        let by_root = arguments.root.as_ref().map(|root| proof.verify_with_root(root)).transpose()?;
+        let by_record = record.map(|(record, bytes)| proof.verify_with_record(&record, &bytes)).transpose()?;
         Ok((proof, by_record.or(by_root)))
     });
     let (passed, text) = match checked {

@@ -215,7 +215,7 @@ fn print_vote(arguments: &Arguments, decided: &DecidedVote, written: Option<&Wri
 
 /// Returns the sentence for the minutes in each language, or `None` if the vote is undecided.
 fn minutes_text(loaded: &LoadedVote, decision: &Decision) -> Option<Text> {
-    let sentence = |language| minutes(loaded.title.as_ref(), decision, &loaded.findings, &Words::of(language));
+    let sentence = |language| minutes(loaded.title.as_ref(), decision, &loaded.findings, &Words::new(language));
     let text =
         Text { kk: sentence(Language::Kazakh), ru: sentence(Language::Russian), en: sentence(Language::English) };
     (!text.is_empty()).then_some(text)

@@ -372,7 +372,7 @@ mod tests {
             commission: Vec::new(),
         };
         let folder = tempfile::tempdir().unwrap();
-        let files = |setup: &ElectionSetup| setup.files_signed_by(&Signatories::default());
+        let files = |setup: &ElectionSetup| setup.files(&Signatories::default());
         let definition = load_from_texts(&files(&setup)).unwrap();
         put(folder.path(), &files(&setup)).unwrap();
         assert_eq!(read(folder.path()).unwrap(), definition);

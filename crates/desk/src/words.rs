@@ -37,7 +37,7 @@ impl Deref for Words {
 impl Words {
     /// Returns the messages of `language`.
     pub fn new(language: Language) -> Self {
-        Self(saylau_i18n::Words::of(language))
+        Self(saylau_i18n::Words::new(language))
     }
 
     /// Returns the language code: `kk`, `ru` or `en`.

@@ -215,12 +215,12 @@ fn three_contests_are_counted_together() {
     // The quota is 9.9 votes. A has 6 full quotas, and B has 3 and the larger remainder.
     assert_in_order(
         &both[0].get("/count").body,
-        &["@outcome-seats(list=A[..]6[..]B[..]4)", "@outcome-elected(options=A and C, options-plural=other)"],
+        &["@outcome-seats(list=A (6) and B (4))", "@outcome-elected(options=A and C, options-plural=other)"],
     );
     assert!(!both[0].get("/count").body.contains("election.toml"));
     let page = both[0].get("/stations");
     assert_eq!(both[0].send(&page, "/stations", &[("stations", "2; Club; 300; 1")]).status, 303);
-    assert_eq!(both[0].get("/count").body.matches("The remaining voters (300) can still change").count(), 2);
+    assert_eq!(both[0].get("/count").body.count_like("@desk-count-can-change(voters=300)"), 2);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use saylau_record::record::record_at;
+use saylau_record::record::read_record_at;
 use saylau_report::Unverified;
 use saylau_sources::input::InputPath;
 use saylau_testing::Like;
@@ -94,7 +94,7 @@ fn lot_has_a_date_only_if_one_is_typed() {
         let prompt = chair.post("/certify", &[]);
         assert_eq!(chair.send(&prompt, "/decide", &[("day", day), ("by", "lot"), ("chosen", "A")]).status, 303);
         certify(&mut chair);
-        let record = record_at(&scratch.path().join("result-1")).unwrap();
+        let record = read_record_at(&scratch.path().join("result-1")).unwrap();
         assert_eq!(record.decisions[0].date, day.parse().ok());
     }
 }
@@ -129,7 +129,7 @@ fn lot_applies_while_the_tie_remains() {
         chair.send(&stale, "/decide", &[("by", "lot"), ("chosen", "A")]).body.contains_like("@desk-error-decided()")
     );
     certify(&mut chair);
-    let record = |number: usize| record_at(&folder.join(format!("result-{number}"))).unwrap();
+    let record = |number: usize| read_record_at(&folder.join(format!("result-{number}"))).unwrap();
     assert_eq!(record(2).decisions, record(1).decisions);
 
     correct(&mut chair, &mut secretary, "1", [("A", "31"), ("B", "29")]);
@@ -209,7 +209,7 @@ fn ruling_needs_body_number_and_date() {
         let page = text(&chair.get(path).body);
         assert!(page.contains("City court, № 2-17") && !page.contains("most-votes"), "{page}");
     }
-    let record = record_at(&scratch.path().join("result-1")).unwrap();
+    let record = read_record_at(&scratch.path().join("result-1")).unwrap();
     assert_eq!(record.decisions[0].date, "2003-09-23".parse().ok());
     assert_results_verify(scratch.path(), 1);
 }

@@ -103,7 +103,7 @@ mod tests {
     #[test]
     fn cites_paragraph_in_each_language() {
         let citation = Citation::constitution("51(5)");
-        let cite = |language| format(&citation, &Words::of(language));
+        let cite = |language| format(&citation, &Words::new(language));
         assert_eq!(cite(Language::Kazakh), "Конституция, 51-бап 5-тармақ");
         assert_eq!(cite(Language::Russian), "Конституция, ст. 51, п. 5");
         assert_eq!(cite(Language::English), "Constitution, Art. 51(5)");
@@ -112,7 +112,7 @@ mod tests {
     #[test]
     fn cites_subparagraph_without_paragraph() {
         let citation = Citation::constitution("53(3)");
-        let cite = |language| format(&citation, &Words::of(language));
+        let cite = |language| format(&citation, &Words::new(language));
         assert_eq!(cite(Language::Kazakh), "Конституция, 53-бап 3-тармақша");
         assert_eq!(cite(Language::Russian), "Конституция, ст. 53, подп. 3");
         assert_eq!(cite(Language::English), "Constitution, Art. 53(3)");

@@ -7,7 +7,7 @@ use crate::{Values, Words, citation, key, tr};
 
 /// Formats an error as one line, without a newline. An error in the definition is prefixed with its path, `place`.
 pub fn render_law_error(error: &Error, place: &str, language: Language) -> String {
-    let message = message(error, &Words::of(language));
+    let message = message(error, &Words::new(language));
     // Other errors also reach users who never wrote an `election.toml`, so they do not mention it.
     if place.is_empty() || !error.is_in_definition() { message } else { format!("{place}: {message}") }
 }

@@ -52,7 +52,7 @@ pub struct Words {
 
 impl Words {
     /// Returns the messages of `language`.
-    pub fn of(language: Language) -> Self {
+    pub fn new(language: Language) -> Self {
         Self { language }
     }
 
@@ -257,7 +257,7 @@ impl Values {
     }
 
     /// Formats the values of a step or a finding; `name` returns the name of an option.
-    pub fn of(values: &BTreeMap<String, Value>, words: &Words, name: impl Fn(&Id) -> String) -> Self {
+    pub fn from_record(values: &BTreeMap<String, Value>, words: &Words, name: impl Fn(&Id) -> String) -> Self {
         values.iter().fold(Self::accounted(values, words), |all, (key, value)| match value {
             Value::Number(number) => all.number(key, *number, words),
             Value::Option(option) => all.text(key, name(option)),
@@ -320,7 +320,7 @@ mod tests {
                 read_below(&path, texts);
             } else {
                 let text = String::from_utf8_lossy(&fs::read(path).unwrap()).into_owned();
-                texts.push(text.split("#[cfg(test)]\nmod ").next().unwrap_or_default().to_owned());
+                texts.push(text.split("#[cfg(test)]\nmod tests {").next().unwrap_or_default().to_owned());
             }
         }
     }
@@ -337,7 +337,7 @@ mod tests {
 
     #[test]
     fn every_account_and_parameter_has_a_name() {
-        let words = Words::of(Language::English);
+        let words = Words::new(Language::English);
         for account in Account::ALL {
             assert!(words.has(&format!("account-{}", account.name())));
         }
@@ -352,7 +352,7 @@ mod tests {
             serde_json::from_str(include_str!("../../../docs/record.schema.json")).expect("the schema is JSON");
         let columns = &schema["$defs"]["mapping"]["properties"]["columns"]["propertyNames"]["enum"];
         let columns = columns.as_array().expect("the schema lists the roles of columns");
-        let words = Words::of(Language::English);
+        let words = Words::new(Language::English);
         for column in columns.iter().filter_map(serde_json::Value::as_str) {
             assert!(words.has(&format!("meaning-{column}")), "meaning-{column}");
         }
@@ -360,7 +360,7 @@ mod tests {
 
     #[test]
     fn every_finding_has_a_message_heading_and_help() {
-        let words = Words::of(Language::English);
+        let words = Words::new(Language::English);
         let wanted: BTreeSet<String> = Code::ALL.iter().map(|code| format!("finding-{}", code.name())).collect();
         for key in &wanted {
             assert!(words.heading(key) != *key && !words.help(key).is_empty(), "{key}");
@@ -397,7 +397,7 @@ mod tests {
 
     #[test]
     fn final_initial_has_one_full_stop() {
-        let words = Words::of(Language::Russian);
+        let words = Words::new(Language::Russian);
         let said = |name: &str| words.say("headline-elected", &Values::default().text("option", name));
         assert!(said("Петров П. П.").ends_with("Петров П. П."), "{}", said("Петров П. П."));
         let written = |file: &str| words.say("init-written", &Values::default().text("file", file));
@@ -406,7 +406,7 @@ mod tests {
 
     #[test]
     fn missing_value_is_a_dash_and_unknown_key_is_shown() {
-        let words = Words::of(Language::English);
+        let words = Words::new(Language::English);
         assert_eq!(words.message("finding-contest-unknown"), "There is no contest –.");
         let values = Values::default().number("votes", 5, &words);
         assert_eq!(words.say("no-such-message", &values), "no-such-message: votes 5");

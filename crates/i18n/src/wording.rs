@@ -260,7 +260,7 @@ pub fn allows_lot(question: &Question, steps: &[Step]) -> bool {
 
 /// Formats a step or flag that names no ballot option as one sentence.
 pub fn sentence(step: &Step, words: &Words) -> String {
-    let mut values = Values::of(&step.values, words, ToString::to_string);
+    let mut values = Values::from_record(&step.values, words, ToString::to_string);
     for name in ["since", "moment"] {
         // Steps store dates as text, with an optional time.
         if let Some(Value::Text(text)) = step.values.get(name)
@@ -299,7 +299,7 @@ pub fn unregistered(step: &Step, names: &Names) -> Vec<Id> {
 
 /// Formats the values of a step.
 pub fn values(step: &Step, names: &Names, words: &Words) -> Values {
-    let values = Values::of(&step.values, words, |id| names.option(id));
+    let values = Values::from_record(&step.values, words, |id| names.option(id));
     // Steps store a region's identifier, but readers know it by its name.
     let Some(Value::Text(id)) = step.values.get("region") else { return values };
     let region = names.election.regions.iter().find(|region| region.id.as_str() == id);

@@ -9,7 +9,7 @@ use saylau_i18n::message::{ToMessage, msg};
 use saylau_sources::ballots::groups::{Grouping, Groups, group};
 use saylau_sources::ballots::{self, Content, Input, SEEN, Settings};
 use saylau_sources::coded::CodedFile;
-use saylau_sources::error::{Error, ErrorKind, Spot};
+use saylau_sources::error::{Error, ErrorKind, Location};
 use saylau_sources::folder::{Bytes, ReadFile};
 use saylau_sources::input::InputPath;
 use saylau_sources::opening::{OpenSettings, explain};
@@ -151,7 +151,7 @@ pub(crate) fn cannot_count(error: ballots::Error) -> Error {
         ballots::Error::RowTooLong { input, line, limit } => {
             let line = usize::try_from(line).unwrap_or(usize::MAX);
             Error::new(ErrorKind::Syntax, input, msg!("row-exceeds-limit", limit))
-                .spot(Spot { line, ..Spot::default() })
+                .spot(Location { line, ..Location::default() })
                 .help(msg!("hint-unclosed-quote"))
         }
         ballots::Error::Changed { input } => {

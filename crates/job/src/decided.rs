@@ -67,10 +67,10 @@ impl Decided {
     pub fn from_loaded(folder: &Path, loaded: Loaded, edition: Option<&'static Edition>) -> Result<Self, Error> {
         let edition = edition.or(loaded.edition()).ok_or_else(|| no_edition_error(&loaded.election))?;
         let previous = loaded.previous.as_ref().map(|(path, bytes)| {
-            Previous::of(bytes, &loaded.election).map_err(|reason| about_path(&folder.join(path), &reason))
+            Previous::parse(bytes, &loaded.election).map_err(|reason| about_path(&folder.join(path), &reason))
         });
         let completes = loaded.completes.as_ref().map(|linked| {
-            Completed::of(&linked.record, &loaded.election, linked.by_election)
+            Completed::parse(&linked.record, &loaded.election, linked.by_election)
                 .map_err(|reason| about_path(&folder.join(&linked.path), &reason))
         });
         let (previous, completes) = (previous.transpose()?, completes.transpose()?);

@@ -15,7 +15,7 @@ use saylau_record::digest;
 use saylau_record::error::Error as RecordError;
 use saylau_record::left_behind::is_left_behind;
 use saylau_record::overwrite::is_same_election;
-use saylau_record::record::{Record, record_at};
+use saylau_record::record::{Record, read_record_at};
 use saylau_record::staging::{self, Staging};
 use saylau_report::shell_word;
 use saylau_sources::input::InputPath;
@@ -90,7 +90,7 @@ impl Destination {
     /// Returns `true` if this is an unedited draft that has all published sources of the result in `out`.
     fn is_needed_by(&self, out: &Path) -> bool {
         let Self::Unedited(digests, _) = self else { return false };
-        record_at(out).is_ok_and(|record| {
+        read_record_at(out).is_ok_and(|record| {
             let mut published = record.sources.iter().filter(|source| !source.sha256.is_empty());
             published.all(|source| digests.get(&source.path) == Some(&source.sha256))
         })
@@ -142,7 +142,7 @@ impl DraftedFolder {
             drop(plan.store.take_copies());
             return Ok(folder);
         }
-        let staged = folder.staging.insert(Staging::of(&folder.dir)?).join("folder");
+        let staged = folder.staging.insert(Staging::new(&folder.dir)?).join("folder");
         let result_name = out.file_name().unwrap_or_default().to_string_lossy().replace('\n', " ");
         folder.history = History::load(&counted.stored_folder().unwrap_or_else(|| InputPath::on_disk(&folder.dir)))?;
         if let Destination::Unedited(previous, _) = &folder.existing

@@ -130,7 +130,7 @@ pub(crate) fn has_same_contents(a: &InputPath, b: &Path) -> bool {
 fn write_folder(out: &Path, copies: &Copies, texts: &[(&str, &str)]) -> Result<Vec<PathBuf>, Error> {
     let (toml, is_new) = (out.join(TOML), !out.exists());
     let _parents = NewParents::create(out)?;
-    let staging = Staging::of(if is_new { out } else { &toml })?;
+    let staging = Staging::new(if is_new { out } else { &toml })?;
     let staged = staging.join("folder");
     populate_dir(&staged, copies, texts)?;
     let names = copies.names().chain(texts.iter().map(|(name, _)| *name));

@@ -44,7 +44,7 @@ pub(crate) fn update_with_result<T>(
 ) -> Result<T, Error> {
     let amendment = if let Origin::Amended(_, plan, stamps) = &counted.origin { Some((plan, stamps)) } else { None };
     let _lock = staging::hold(dir).map_err(|error| staging::overtaken(dir, error))?;
-    let staging = match Staging::of(&dir.join(HISTORY)) {
+    let staging = match Staging::new(&dir.join(HISTORY)) {
         Err(error) if amendment.is_none() && is_read_only(&error) => return write(),
         staging => staging?,
     };
@@ -103,7 +103,7 @@ fn write_states(dir: &Path, history: &History) {
 ///
 /// Returns an error if the folder cannot be locked or read, or if its history is corrupt or cannot be written.
 pub fn snapshot_folder(dir: &Path, texts: &[(&str, &str)]) -> Result<(), Error> {
-    let (folder, staging) = (InputPath::on_disk(dir), Staging::of(&dir.join(HISTORY))?);
+    let (folder, staging) = (InputPath::on_disk(dir), Staging::new(&dir.join(HISTORY))?);
     let _lock = staging::hold(dir).map_err(|error| staging::overtaken(dir, error))?;
     let mut history = History::load(&folder)?;
     history.snapshot(&folder, texts.iter().map(|(name, _)| *name))?;

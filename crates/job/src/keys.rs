@@ -25,7 +25,7 @@ pub(crate) fn validate(file: &ElectionFile, keys: &[StatedKey]) -> Result<(), Er
         let key = parse(file, line)?;
         let Some(member) = member else { continue };
         // One private key can sign for every form of its public key, including the forms for hardware tokens.
-        if let Some((other, _)) = members.iter().find(|(_, other)| other.is_of_the_same_holder(&key)) {
+        if let Some((other, _)) = members.iter().find(|(_, other)| other.has_same_owner(&key)) {
             let message = msg!("key-duplicate-owner", member = other);
             return Err(file.error_at(line.span(), message).help(msg!("hint-own-key")));
         }

@@ -69,7 +69,7 @@ struct Unresolved<'a> {
 impl Unresolved<'_> {
     fn to_question(&self) -> Option<Question> {
         let Self { election, contest, determination, question } = *self;
-        let words = Words::of(Language::English);
+        let words = Words::new(Language::English);
         let paper_names = Names::new(election, contest, &determination.constituency, &words);
         let lacks_order =
             determination.steps.last().is_some_and(|step| !wording::unregistered(step, &paper_names).is_empty());

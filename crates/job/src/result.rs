@@ -58,7 +58,7 @@ impl ElectionResult {
 
     /// Returns a summary of who won: one line for the election, plus one per contest if there are several.
     pub fn headline(&self, language: Language) -> String {
-        who_won(self.documents.record(), &Words::of(language)).join("\n")
+        who_won(self.documents.record(), &Words::new(language)).join("\n")
     }
 
     /// Returns all findings, most severe first. Show the [warnings](Finding::is_warning) alongside the outcome.

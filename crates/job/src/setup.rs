@@ -107,12 +107,7 @@ impl ElectionSetup {
     /// Returns the names and contents of the files of the election folder: `election.toml`, the register, the
     /// corrections and a table of protocols for each contest, all without results. `saylau_ingest::load` checks that
     /// they are consistent.
-    pub fn files(&self) -> Vec<(String, String)> {
-        self.files_signed_by(&Signatories::default())
-    }
-
-    /// Works like [`Self::files`], but also names the commission and its secretary.
-    pub fn files_signed_by(&self, signatories: &Signatories) -> Vec<(String, String)> {
+    pub fn files(&self, signatories: &Signatories) -> Vec<(String, String)> {
         self.files_with(&self.manifest(signatories))
     }
 

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use saylau_ingest::Loaded;
-use saylau_record::record::{Record, record_at};
+use saylau_record::record::{Record, read_record_at};
 use saylau_record::signatures;
 use saylau_record::staging::parent;
 use saylau_sources::input::InputPath;
@@ -62,7 +62,7 @@ fn load_results(mut folders: Vec<PathBuf>) -> Vec<FoundResult> {
     folders.sort();
     folders.dedup();
     let load = |out: PathBuf| {
-        Some(FoundResult { record: record_at(&out).ok()?, is_signed: out.join(signatures::FOLDER).is_dir() })
+        Some(FoundResult { record: read_record_at(&out).ok()?, is_signed: out.join(signatures::FOLDER).is_dir() })
     };
     folders.into_iter().filter_map(load).collect()
 }

@@ -12,12 +12,12 @@ use saylau_i18n::message::msg;
 use saylau_ingest::Loaded;
 use saylau_record::reading;
 use saylau_record::record::Record;
-use saylau_sources::folder::is_meant;
+use saylau_sources::folder::matches_pattern;
 use saylau_sources::input::{Entry, InputPath};
 use saylau_sources::opening::OpenSettings;
 use saylau_tally::finding::Source;
 use saylau_tally::mapping::{Layout, Mapping};
-use saylau_tally::text::{Language, is_of_file_manager};
+use saylau_tally::text::{Language, is_file_manager_name};
 
 use crate::Error;
 use crate::contests::all_options;
@@ -45,8 +45,9 @@ impl ResolvedElection<'_> {
         let read: BTreeSet<&str> = loaded.sources.iter().map(|source| source.path.as_str()).collect();
         let mut uncounted = Vec::new();
         list_files(folder, "", &mut uncounted)?;
-        uncounted
-            .retain(|name| !read.contains(&**name) && !loaded.ignored.iter().any(|pattern| is_meant(pattern, name)));
+        uncounted.retain(|name| {
+            !read.contains(&**name) && !loaded.ignored.iter().any(|pattern| matches_pattern(pattern, name))
+        });
         if uncounted.is_empty() {
             return Ok(());
         }
@@ -80,7 +81,7 @@ fn list_files(root: &InputPath, prefix: &str, names: &mut Vec<String>) -> Result
         let name = name.to_string_lossy();
         let (path, relative) = (folder.join(&*name), format!("{prefix}{name}"));
         match entry {
-            _ if name.starts_with('.') || is_of_file_manager(&name) => {}
+            _ if name.starts_with('.') || is_file_manager_name(&name) => {}
             Entry::Folder if path.join(RECORD).is_file() => names.push(format!("{relative}/{RECORD}")),
             Entry::Folder if FOLDER_MARKERS.iter().any(|marker| path.join(marker).is_file()) => {}
             Entry::Folder => list_files(root, &format!("{relative}/"), names)?,

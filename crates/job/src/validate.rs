@@ -190,7 +190,7 @@ pub fn require_complete(plan: &Plan) -> Result<(), Error> {
     }
     if !plan.open.is_empty() {
         let open = Message::in_each_language(|language| {
-            let words = Words::of(language);
+            let words = Words::new(language);
             let open = plan.open.iter().map(|open| words.message(&format!("init-open-{}", open.name())));
             open.collect::<Vec<_>>().join("; ")
         });

@@ -94,7 +94,7 @@ pub fn verify_with_inputs(result: &Files, election: &Input) -> Result<Verificati
 
 fn verify_against(result: &Files, inputs: Option<&InputPath>) -> Result<Verification, Error> {
     let (checks, recount_error, changed_files) =
-        recount(&Unverified::of_files(&result.0)?, inputs, &crate::load_options())?;
+        recount(&Unverified::from_files(&result.0)?, inputs, &crate::load_options())?;
     Ok(Verification { checks, recount_error, changed_files })
 }
 

@@ -69,7 +69,7 @@ pub(super) fn read(file: &ElectionFile, format: &Spanned<CommissionFormat>) -> R
 
 fn member(file: &ElectionFile, format: &MemberFormat) -> Result<Member, Error> {
     let id = format.id.get_ref();
-    if !Member::is_fit(id) {
+    if !Member::is_valid_id(id) {
         let message = msg!("member-id-invalid", id);
         return Err(file.invalid(&format.id, message).help(msg!("hint-member-id")));
     }

@@ -12,7 +12,7 @@ use crate::difference::{Difference, difference, json_difference};
 use crate::digest;
 use crate::known::Known;
 use crate::option_columns::OptionColumns;
-use crate::reading::{self, Unread};
+use crate::reading::{self, ReadError};
 use crate::record::Record;
 use crate::signatures::{SignatureFiles, Signatures, Standing};
 use crate::state::State;
@@ -56,11 +56,11 @@ impl Below {
     /// Returns a blocking finding if the election does not match, if the result was decided under the wrong edition of
     /// the law, or if the record is unreadable, altered, not final, contains merged stations or lacks the expected
     /// commission's signatures.
-    pub fn of(given: &Given, expected_election: impl FnOnce(&Election) -> Election) -> Result<Self, Box<Finding>> {
+    pub fn new(given: &Given, expected_election: impl FnOnce(&Election) -> Election) -> Result<Self, Box<Finding>> {
         let record = Self::read(given.path, given.record)?;
         match json_difference("election", &expected_election(&record.election), &record.election) {
             Some(difference) => Err(differs(Code::BelowOtherElection, given.path, &difference)),
-            None => Self::of_record(given, &record)?.under_law_in_force(&record),
+            None => Self::from_record(given, &record)?.under_law_in_force(&record),
         }
     }
 
@@ -71,9 +71,11 @@ impl Below {
     /// Returns a blocking finding if the record is malformed, inconsistent or from a newer release that cannot be read.
     pub fn read(path: &str, record: &[u8]) -> Result<Record, Box<Finding>> {
         reading::read(record).map_err(|unread| match unread {
-            Unread::Later(program) => Box::new(rejection(Code::BelowLater, path).with("program", Value::Text(program))),
-            Unread::Misfit(misfit) => differs(Code::BelowAltered, path, &misfit),
-            Unread::Form(error) => differs(
+            ReadError::Later(program) => {
+                Box::new(rejection(Code::BelowLater, path).with("program", Value::Text(program)))
+            }
+            ReadError::Misfit(find_violation) => differs(Code::BelowAltered, path, &find_violation),
+            ReadError::Form(error) => differs(
                 Code::BelowAltered,
                 path,
                 &difference("record.json", "", msg!("expected-result-record"), error.to_string()),
@@ -87,14 +89,14 @@ impl Below {
     ///
     /// Returns a blocking finding if the result is from another commission, lacks signatures, was altered, is not final
     /// or contains merged stations.
-    pub fn of_record(given: &Given, record: &Record) -> Result<Self, Box<Finding>> {
+    pub fn from_record(given: &Given, record: &Record) -> Result<Self, Box<Finding>> {
         let reject = |code: Code| rejection(code, given.path);
         let altered = |difference: &Difference| Err(differs(Code::BelowAltered, given.path, difference));
-        let signatures = Signatures::of(given.signatures, given.record, record.commission.as_ref());
+        let signatures = Signatures::new(given.signatures, given.record, record.commission.as_ref());
         let backing = Known::Digest(given.commission.to_owned())
             .backing(&signatures, &record.election)
             .map_err(|difference| differs(Code::BelowOtherCommission, given.path, &difference))?;
-        if let Some(invalid) = signatures.first_wrong() {
+        if let Some(invalid) = signatures.first_invalid() {
             return altered(&invalid);
         }
         if !backing.suffices() {
@@ -107,7 +109,7 @@ impl Below {
         if record.digests.results_csv != given.results_csv {
             return altered(&difference("results.csv", "SHA-256", &record.digests.results_csv, given.results_csv));
         }
-        let is_final = match State::of(record, None) {
+        let is_final = match State::new(record, None) {
             State::OtherEdition { .. } => record.election.edition.is_some() && !record.has_open_question(),
             state => state.is_final(),
         };

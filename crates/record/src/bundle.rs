@@ -21,7 +21,7 @@ pub struct Form {
     /// The required files, sorted by name.
     pub files: &'static [&'static str],
     /// An optional file. A `#` in the name is a placeholder for a number, so several files may match.
-    pub sometimes: Option<&'static str>,
+    pub optional_file: Option<&'static str>,
     /// Whether a commission may sign results of this kind.
     pub signed: bool,
 }
@@ -34,7 +34,7 @@ impl Form {
                 file.split_once('#').and_then(|(prefix, suffix)| name.strip_prefix(prefix)?.strip_suffix(suffix));
             number.is_some_and(|number| number.parse::<u64>().is_ok())
         };
-        self.files.iter().copied().chain(self.sometimes).find(|file| *file == name || is_numbered(file))
+        self.files.iter().copied().chain(self.optional_file).find(|file| *file == name || is_numbered(file))
     }
 }
 

@@ -12,11 +12,11 @@ use saylau_i18n::message::msg;
 use crate::difference::{Difference, difference};
 
 /// Escapes `text` so that a spreadsheet does not evaluate it as a formula.
-pub fn defuse(text: &str) -> Cow<'_, str> {
+pub fn escape(text: &str) -> Cow<'_, str> {
     if text.starts_with(['=', '+', '-', '@', '\t', '\r', '\'']) { format!("'{text}").into() } else { text.into() }
 }
 
-/// Reverses [`defuse`].
+/// Reverses [`escape`].
 pub fn undo(cell: &str) -> &str {
     cell.strip_prefix('\'').unwrap_or(cell)
 }
@@ -24,9 +24,9 @@ pub fn undo(cell: &str) -> &str {
 /// Returns the first line of a CSV file that is not in canonical form.
 ///
 /// A canonical file has the given header, escaped cells, quotes only where necessary and no blank lines.
-pub fn misfit(file: &str, header: &[&str], bytes: &[u8]) -> Option<Difference> {
+pub fn find_violation(file: &str, header: &[&str], bytes: &[u8]) -> Option<Difference> {
     match canonical_form(header, bytes) {
-        Ok(expected) => Difference::of_lines(file, &expected, bytes),
+        Ok(expected) => Difference::from_lines(file, &expected, bytes),
         Err(error) => Some(difference(file, "", msg!("expected-valid-csv"), error.to_string())),
     }
 }
@@ -35,7 +35,7 @@ fn canonical_form(header: &[&str], bytes: &[u8]) -> csv::Result<Vec<u8>> {
     let mut writer = Writer::from_writer(Vec::new());
     writer.write_record(header)?;
     for row in ReaderBuilder::new().has_headers(false).from_reader(bytes).records().skip(1) {
-        writer.write_record(row?.iter().map(|cell| defuse(undo(cell)).into_owned()))?;
+        writer.write_record(row?.iter().map(|cell| escape(undo(cell)).into_owned()))?;
     }
     writer.into_inner().map_err(|error| error.into_error().into())
 }
@@ -47,7 +47,7 @@ mod tests {
     #[test]
     fn formula_escaping_round_trips() {
         for text in ["=1+1", "+7", "-5", "@SUM(A1)", "\t=1", "'quoted", "'", "", "Отан", "a=b"] {
-            let cell = defuse(text);
+            let cell = escape(text);
             assert!(!cell.starts_with(['=', '+', '-', '@', '\t']), "{cell}");
             assert_eq!(undo(&cell), text);
         }
@@ -56,7 +56,7 @@ mod tests {
     #[test]
     fn rejects_non_canonical_csv() {
         let header = ["file", "row"];
-        assert_eq!(misfit("a.csv", &header, b"file,row\np.csv,'=1\n\"a,b\",\n"), None);
+        assert_eq!(find_violation("a.csv", &header, b"file,row\np.csv,'=1\n\"a,b\",\n"), None);
         let cases: [(&[u8], &str); 8] = [
             (b"The winner is Party B\n", "line 1"),
             (b"file,row\np.csv,=1\n", "line 2"),
@@ -68,9 +68,9 @@ mod tests {
             (b"", "line 1"),
         ];
         for (bytes, at) in cases {
-            let found = misfit("a.csv", &header, bytes).map(|difference| difference.at.to_string());
+            let found = find_violation("a.csv", &header, bytes).map(|difference| difference.at.to_string());
             assert_eq!(found.as_deref(), Some(at), "{}", String::from_utf8_lossy(bytes));
         }
-        assert!(misfit("a.csv", &header, b"file,row\np.csv\n").is_some(), "a cell is missing");
+        assert!(find_violation("a.csv", &header, b"file,row\np.csv\n").is_some(), "a cell is missing");
     }
 }

@@ -8,15 +8,15 @@ use crate::record::Record;
 
 impl Record {
     /// Computes the margins of fully counted constituencies and what is already certain in the others.
-    pub fn nearness(&self, edition: &Edition) -> (Vec<Closeness>, Vec<Certainty>) {
+    pub fn margins(&self, edition: &Edition) -> (Vec<Closeness>, Vec<Certainty>) {
         let mut margins = closeness(&self.election, &self.sums, &self.results, edition);
         margins.retain(|margin| self.progress_in(&margin.contest, &margin.constituency).is_none());
         (margins, certainty(&self.election, &self.sums, &self.results, &self.expected, edition))
     }
 
-    /// Recomputes [`nearness`](Self::nearness) and returns the first difference from the stored values.
-    pub fn nearness_differs(&self, edition: &Edition) -> Option<Difference> {
-        let (closeness, certainty) = self.nearness(edition);
+    /// Recomputes [`margins`](Self::margins) and returns the first difference from the stored values.
+    pub fn check_margins(&self, edition: &Edition) -> Option<Difference> {
+        let (closeness, certainty) = self.margins(edition);
         first_mismatch("closeness", &closeness, &self.closeness)
             .or_else(|| first_mismatch("certainty", &certainty, &self.certainty))
     }

@@ -37,7 +37,7 @@ impl Completed {
     /// # Errors
     ///
     /// Returns an error if the record is invalid, or if [`Record::seat_for`] fails for any constituency.
-    pub fn of(bytes: &[u8], election: &Election, by_election: bool) -> Result<Self, Message> {
+    pub fn parse(bytes: &[u8], election: &Election, by_election: bool) -> Result<Self, Message> {
         let record: Record = reading::read(bytes).map_err(|unread| unread.to_message())?;
         let (title, date) = (record.election.title.clone(), record.election.date);
         if record.provisional {

@@ -88,7 +88,7 @@ impl Corrections {
         let invalid = |reason: String| Error::Document { file: "record.json", reason };
         let edition = edition.ok_or_else(|| invalid("unknown edition of the law".to_owned()))?;
         let effect = law::effect(election, after, corrections, decisions, edition)
-            .map_err(|misfit| invalid(misfit.to_string()))?;
+            .map_err(|find_violation| invalid(find_violation.to_string()))?;
         Ok(Self::from_effect(corrections, effect))
     }
 

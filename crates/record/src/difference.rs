@@ -43,7 +43,7 @@ impl Difference {
     }
 
     /// Returns the first line at which two texts differ, or `None` if they are equal.
-    pub fn of_lines(file: &str, expected: &[u8], found: &[u8]) -> Option<Self> {
+    pub fn from_lines(file: &str, expected: &[u8], found: &[u8]) -> Option<Self> {
         if expected == found {
             return None;
         }
@@ -55,7 +55,7 @@ impl Difference {
     }
 
     /// Returns the first member at which two JSON values differ, or `None` if they are equal.
-    pub fn of_json(file: &str, expected: &Value, found: &Value) -> Option<Self> {
+    pub fn from_json(file: &str, expected: &Value, found: &Value) -> Option<Self> {
         diff(file, "", Some(expected), Some(found))
     }
 }
@@ -117,7 +117,7 @@ mod tests {
 
     #[test]
     fn reports_first_differing_line() {
-        let difference = Difference::of_lines("a.csv", b"x\ny\nz\n", b"x\nw\nz\n").unwrap();
+        let difference = Difference::from_lines("a.csv", b"x\ny\nz\n", b"x\nw\nz\n").unwrap();
         assert_eq!(
             (
                 difference.at.to_string().as_str(),
@@ -126,23 +126,24 @@ mod tests {
             ),
             ("line 2", "y", "w")
         );
-        assert_eq!(Difference::of_lines("a.csv", b"x\n", b"x\n"), None);
+        assert_eq!(Difference::from_lines("a.csv", b"x\n", b"x\n"), None);
     }
 
     #[test]
     fn truncated_file_differs_at_its_end() {
-        let difference = Difference::of_lines("a.csv", b"x\ny\n", b"x\n").unwrap();
+        let difference = Difference::from_lines("a.csv", b"x\ny\n", b"x\n").unwrap();
         assert_eq!((difference.at.to_string().as_str(), difference.found.to_string().as_str()), ("line 2", "nothing"));
         // Only the last line break is missing.
-        assert_eq!(Difference::of_lines("a.csv", b"x\n", b"x").unwrap().at.to_string(), "line 1");
+        assert_eq!(Difference::from_lines("a.csv", b"x\n", b"x").unwrap().at.to_string(), "line 1");
     }
 
     #[test]
     fn reports_path_of_differing_member() {
-        let difference = Difference::of_json("r", &json!({"a": [1, {"b": 2}]}), &json!({"a": [1, {"b": 3}]})).unwrap();
+        let difference =
+            Difference::from_json("r", &json!({"a": [1, {"b": 2}]}), &json!({"a": [1, {"b": 3}]})).unwrap();
         assert_eq!(difference.at.to_string(), "a[1].b");
-        let difference = Difference::of_json("r", &json!({"a": [1]}), &json!({"a": [1, 2]})).unwrap();
+        let difference = Difference::from_json("r", &json!({"a": [1]}), &json!({"a": [1, 2]})).unwrap();
         assert_eq!((difference.at.to_string().as_str(), difference.expected.to_string().as_str()), ("a[1]", "nothing"));
-        assert_eq!(Difference::of_json("r", &json!({"a": 1}), &json!({"a": 1})), None);
+        assert_eq!(Difference::from_json("r", &json!({"a": 1}), &json!({"a": 1})), None);
     }
 }

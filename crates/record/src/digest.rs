@@ -23,7 +23,7 @@ pub(crate) fn from_hex(text: &str) -> Option<[u8; 32]> {
 }
 
 /// Formats a checksum file for `sources`, omitting those whose digests are withheld.
-pub fn list_of(sources: &[Source]) -> Vec<u8> {
+pub fn list_sources(sources: &[Source]) -> Vec<u8> {
     let published = sources.iter().filter(|source| !source.sha256.is_empty());
     list(published.map(|source| (source.path.as_str(), source.sha256.as_str())))
 }

@@ -20,10 +20,10 @@ use crate::secrecy::DEFINITION;
 use crate::{deputies, digest, mappings, parts, signers};
 
 /// Validates a record and returns the first inconsistent or invalid value.
-pub fn misfit(record: &Record) -> Option<Difference> {
+pub fn find_violation(record: &Record) -> Option<Difference> {
     program(&record.program)
         .or_else(|| validate_text(record))
-        .or_else(|| record.commission.as_ref().and_then(signers::misfit))
+        .or_else(|| record.commission.as_ref().and_then(signers::find_violation))
         .or_else(|| mappings::validate(record))
         .or_else(|| validate_digests(record))
         .or_else(|| validate_min_ballots(record))

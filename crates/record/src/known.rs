@@ -30,7 +30,7 @@ pub enum Known {
 
 /// The number of signatures from a known commission.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Backing {
+pub struct SignatureCount {
     /// The number of members who signed.
     pub signed: u64,
     /// The number of members, including those without a key.
@@ -39,7 +39,7 @@ pub struct Backing {
     pub must_sign: u64,
 }
 
-impl Backing {
+impl SignatureCount {
     /// Creates the backing of a result that `signed` members of `commission` have signed.
     pub fn new(commission: &Commission, signed: usize) -> Self {
         Self { signed: signed as u64, members: commission.members.len() as u64, must_sign: commission.must_sign }
@@ -58,7 +58,7 @@ impl Known {
     ///
     /// Returns the difference if the result names another commission or none, or if the commission was announced for
     /// another election.
-    pub fn backing(&self, signatures: &Signatures, election: &Election) -> Result<Backing, Difference> {
+    pub fn backing(&self, signatures: &Signatures, election: &Election) -> Result<SignatureCount, Difference> {
         let mismatch =
             |found: Message| difference("record.json", "commission", msg!("expected-given-commission"), found);
         let recorded = signatures.commission.as_ref().ok_or_else(|| mismatch(msg!("noun-nothing")))?;
@@ -69,7 +69,7 @@ impl Known {
                 }
                 // A list of keys cannot state `must_sign`, and the record may require more than a majority.
                 let backing = allowed.backing(&signatures.keys, election.date);
-                Ok(Backing { must_sign: backing.must_sign.max(recorded.must_sign), ..backing })
+                Ok(SignatureCount { must_sign: backing.must_sign.max(recorded.must_sign), ..backing })
             }
             Self::Announced(known) => {
                 let other_election = [
@@ -80,12 +80,12 @@ impl Known {
                 let other_election =
                     other_election.map(|(at, known, found)| difference("record.json", at, known, &found));
                 match json_difference("commission", &known.commission, recorded).or(other_election) {
-                    None => Ok(Backing::new(recorded, signatures.signed().len())),
+                    None => Ok(SignatureCount::new(recorded, signatures.signed().len())),
                     Some(difference) => Err(difference),
                 }
             }
             Self::Digest(known) => match commission_sha256(recorded) {
-                Ok(found) if found == *known => Ok(Backing::new(recorded, signatures.signed().len())),
+                Ok(found) if found == *known => Ok(SignatureCount::new(recorded, signatures.signed().len())),
                 Ok(found) => Err(difference("record.json", "commission, SHA-256", known, found)),
                 Err(_) => Err(mismatch(msg!("found-no-digest"))),
             },
@@ -125,7 +125,7 @@ impl AllowedSigners {
             }
             let with_line = |reason: Message| msg!("line-prefix", line = index + 1, reason);
             let Some(signer) = parse_signer(line).map_err(with_line)? else { continue };
-            let same = signers.iter().find(|other| other.key.is_of_the_same_holder(&signer.key));
+            let same = signers.iter().find(|other| other.key.has_same_owner(&signer.key));
             if let Some(other) = same.filter(|other| other.owner != signer.owner) {
                 return Err(with_line(msg!("key-shared", owner = other.owner)));
             }
@@ -170,7 +170,7 @@ impl AllowedSigners {
 
     /// Counts the members who signed with a key that was valid throughout `day`. A member with several keys counts
     /// once.
-    fn backing(&self, keys: &[PublicKey], day: Date) -> Backing {
+    fn backing(&self, keys: &[PublicKey], day: Date) -> SignatureCount {
         let day = day.strftime("%Y%m%d");
         let (first, last) = (format!("{day}000000"), format!("{day}235959"));
         let signed = self.signers.iter().filter(|signer| {
@@ -178,7 +178,7 @@ impl AllowedSigners {
             *from <= first && last <= *until && keys.contains(&signer.key)
         });
         let must_sign = Commission::majority(self.members);
-        Backing { signed: count_owners(signed), members: self.members, must_sign }
+        SignatureCount { signed: count_owners(signed), members: self.members, must_sign }
     }
 }
 
@@ -283,7 +283,7 @@ mod tests {
         let text = format!("# published 2023-01-10\n\na@x {ED}a@x {P256}\"b b\" {RSA}");
         let allowed = AllowedSigners::read(&text, 3).unwrap();
         let backing = allowed.backing(&[key(ED), key(P256)], date(2023, 3, 19));
-        assert_eq!(backing, Backing { signed: 1, members: 3, must_sign: 2 });
+        assert_eq!(backing, SignatureCount { signed: 1, members: 3, must_sign: 2 });
         assert!(!backing.suffices());
     }
 

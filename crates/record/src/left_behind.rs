@@ -4,13 +4,13 @@
 use std::fs::{self, DirEntry};
 use std::path::Path;
 
-use saylau_tally::text::is_of_file_manager;
+use saylau_tally::text::is_file_manager_name;
 
 use crate::signatures::{FOLDER, sanitise_name};
 
 /// Returns `true` if `entry` is a file manager's metadata file. Folders and symlinks never match.
 pub fn is_left_behind(entry: &DirEntry) -> bool {
-    is_of_file_manager(&entry.file_name().to_string_lossy()) && entry.file_type().is_ok_and(|kind| kind.is_file())
+    is_file_manager_name(&entry.file_name().to_string_lossy()) && entry.file_type().is_ok_and(|kind| kind.is_file())
 }
 
 /// Returns the sanitised names of such files in the result folder `out` and its `signatures` folder.

@@ -85,7 +85,7 @@ impl<'a> OptionColumns<'a> {
     pub(crate) fn headers(&self, heading: impl Fn(&Id) -> String) -> Vec<String> {
         match self.pairs {
             Some(pairs) => (1..=pairs).flat_map(|line| [format!("option_{line}"), format!("votes_{line}")]).collect(),
-            None => self.options.iter().map(|option| cell::defuse(&heading(option)).into_owned()).collect(),
+            None => self.options.iter().map(|option| cell::escape(&heading(option)).into_owned()).collect(),
         }
     }
 }

@@ -9,7 +9,7 @@ use saylau_tally::election::{Contest, Election};
 use saylau_tally::text::Id;
 
 use crate::error::Error;
-use crate::record::{Record, record_at};
+use crate::record::{Record, read_record_at};
 use crate::replaced;
 use crate::secrecy::DEFINITION;
 
@@ -36,7 +36,7 @@ impl Error {
 /// Returns [`Error::Occupied`] if it is the result of another election.
 pub fn decide(out: &Path, new: &Record) -> Result<Overwrite, Error> {
     // Nothing is known about a damaged result or one from a later release.
-    let Ok(old) = record_at(out) else { return Ok(Overwrite::Keep) };
+    let Ok(old) = read_record_at(out) else { return Ok(Overwrite::Keep) };
     let (before, after) = (&old.election, &new.election);
     // The same votes with another title or other spellings are still the same election.
     let has_same_votes = old.sums.iter().all(|sums| new.sums.iter().any(|other| votes(sums).eq(votes(other))));

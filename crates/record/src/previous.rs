@@ -57,7 +57,7 @@ impl Previous {
     /// # Errors
     ///
     /// Returns an error if the record is invalid, does not predate `election`, or has no comparable contest.
-    pub fn of(bytes: &[u8], election: &Election) -> Result<Self, Message> {
+    pub fn parse(bytes: &[u8], election: &Election) -> Result<Self, Message> {
         let record: Record = reading::read(bytes).map_err(|unread| unread.to_message())?;
         if record.election.date >= election.date {
             return Err(msg!("completes-not-earlier", date = record.election.date));

@@ -128,12 +128,12 @@ pub enum Step {
     /// A sibling on the right.
     Right(Node),
     /// The end of a level.
-    Part(PartOf),
+    Part(TreeLevel),
 }
 
 /// The levels of the tree, from lowest to highest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum PartOf {
+pub enum TreeLevel {
     /// All stations of a constituency in a region.
     Region,
     /// All stations of a constituency.
@@ -270,7 +270,7 @@ pub struct Proved {
     /// The count of the whole contest, which the root commits to.
     pub nation: Count,
     /// The count at each completed level, before any votes are dropped for differing ballot papers.
-    parts: Vec<(PartOf, At, Count)>,
+    parts: Vec<(TreeLevel, At, Count)>,
 }
 
 impl Proof {
@@ -298,7 +298,7 @@ impl Proof {
     /// # Errors
     ///
     /// Returns an error if the proof is inconsistent or leads to a different root.
-    pub fn holds_for_root(&self, trusted: &str) -> Result<Proved, Refusal> {
+    pub fn verify_with_root(&self, trusted: &str) -> Result<Proved, Refusal> {
         let proved = self.recompute()?;
         let trusted = trusted.to_ascii_lowercase();
         if proved.root != trusted {
@@ -313,11 +313,11 @@ impl Proof {
     ///
     /// Returns an error if the proof is inconsistent, the record lacks its contest, or the root, the record's digest or
     /// a sum on the path does not match.
-    pub fn holds_for_record(&self, record: &Record, bytes: &[u8]) -> Result<Proved, Refusal> {
+    pub fn verify_with_record(&self, record: &Record, bytes: &[u8]) -> Result<Proved, Refusal> {
         let contest = self.subject.contest();
         let root = record.roots.iter().find(|root| root.contest == *contest);
         let root = root.ok_or_else(|| Refusal::NoContest(contest.clone()))?;
-        let proved = self.holds_for_root(&root.sha256)?;
+        let proved = self.verify_with_root(&root.sha256)?;
         let found = digest::sha256(bytes);
         if found != self.record_sha256 {
             return Err(Refusal::OtherRecord { stated: self.record_sha256.clone(), found });
@@ -326,9 +326,9 @@ impl Proof {
         for (part, at, count) in &proved.parts {
             let constituency = self.subject.constituency();
             let recorded = match part {
-                PartOf::Nation => Some(&root.count),
-                PartOf::Constituency => sums.and_then(|sums| sums.constituencies.get(constituency)),
-                PartOf::Region => match self.subject.region() {
+                TreeLevel::Nation => Some(&root.count),
+                TreeLevel::Constituency => sums.and_then(|sums| sums.constituencies.get(constituency)),
+                TreeLevel::Region => match self.subject.region() {
                     Some(region) => sums.and_then(|sums| sums.regions.get(constituency)?.get(region)),
                     // A record has no separate sum for stations without a region.
                     None => continue,
@@ -347,7 +347,7 @@ impl Proof {
         for (number, step) in (1..).zip(&self.path) {
             walker.step(At::Step(number), step)?;
         }
-        if walker.completed != Some(PartOf::Nation) {
+        if walker.completed != Some(TreeLevel::Nation) {
             return Err(Refusal::Order(At::End));
         }
         let found = hexadecimal(&walker.node.hash);
@@ -363,8 +363,8 @@ struct PathWalker<'a> {
     proof: &'a Proof,
     node: Node,
     /// The most recently completed level.
-    completed: Option<PartOf>,
-    parts: Vec<(PartOf, At, Count)>,
+    completed: Option<TreeLevel>,
+    parts: Vec<(TreeLevel, At, Count)>,
 }
 
 impl<'a> PathWalker<'a> {
@@ -384,12 +384,12 @@ impl<'a> PathWalker<'a> {
             Subject::Region { constituency, region, sha256, .. } => {
                 let level = Level::Region { constituency, region: region.as_ref() };
                 let sha256 = &parse_hash(sha256, At::Subject)?;
-                (Part { level, contest, sha256, count }.hash(), Some(PartOf::Region))
+                (Part { level, contest, sha256, count }.hash(), Some(TreeLevel::Region))
             }
             Subject::Constituency { constituency, sha256, .. } => {
                 let level = Level::Constituency { constituency };
                 let sha256 = &parse_hash(sha256, At::Subject)?;
-                (Part { level, contest, sha256, count }.hash(), Some(PartOf::Constituency))
+                (Part { level, contest, sha256, count }.hash(), Some(TreeLevel::Constituency))
             }
         };
         let node = Node { hash, count: count.clone() };
@@ -401,7 +401,7 @@ impl<'a> PathWalker<'a> {
 
     fn step(&mut self, at: At, step: &Step) -> Result<(), Refusal> {
         // The nation is the top level.
-        if self.completed == Some(PartOf::Nation) {
+        if self.completed == Some(TreeLevel::Nation) {
             return Err(Refusal::Order(at));
         }
         match step {
@@ -416,9 +416,9 @@ impl<'a> PathWalker<'a> {
             }
             Step::Part(part) => {
                 let next = match self.completed {
-                    None => PartOf::Region,
-                    Some(PartOf::Region) => PartOf::Constituency,
-                    Some(_) => PartOf::Nation,
+                    None => TreeLevel::Region,
+                    Some(TreeLevel::Region) => TreeLevel::Constituency,
+                    Some(_) => TreeLevel::Nation,
                 };
                 if *part != next {
                     return Err(Refusal::Order(at));
@@ -429,13 +429,13 @@ impl<'a> PathWalker<'a> {
         validate_count(&self.node.count, at)
     }
 
-    fn complete_level(&mut self, part: PartOf, at: At) {
+    fn complete_level(&mut self, part: TreeLevel, at: At) {
         let subject = &self.proof.subject;
         let constituency = subject.constituency();
         let level = match part {
-            PartOf::Region => Level::Region { constituency, region: subject.region() },
-            PartOf::Constituency => Level::Constituency { constituency },
-            PartOf::Nation => Level::Nation { election: &self.proof.election },
+            TreeLevel::Region => Level::Region { constituency, region: subject.region() },
+            TreeLevel::Constituency => Level::Constituency { constituency },
+            TreeLevel::Nation => Level::Nation { election: &self.proof.election },
         };
         let (contest, sha256, count) = (subject.contest(), &self.node.hash, &self.node.count);
         self.node.hash = Part { level, contest, sha256, count }.hash();
@@ -446,7 +446,7 @@ impl<'a> PathWalker<'a> {
 
     /// Drops the votes above constituency level if the ballot papers differ, because they cannot be added up.
     fn drop_incomparable_votes(&mut self) {
-        if self.completed == Some(PartOf::Constituency) && !self.proof.same_paper {
+        if self.completed == Some(TreeLevel::Constituency) && !self.proof.same_paper {
             self.node.count.votes.clear();
         }
     }
@@ -488,7 +488,7 @@ pub fn prove(record: &Record, record_bytes: &[u8], results_csv: &[u8], query: &W
     let proof = build_proof(location, digest::sha256(record_bytes))?;
     // Verify the new proof, so that an inconsistent result never yields one.
     proof
-        .holds_for_record(record, record_bytes)
+        .verify_with_record(record, record_bytes)
         .map_err(|refusal| Error::Document { file: "proof.json", reason: format!("{refusal}; verify the result") })?;
     Ok(proof)
 }
@@ -552,11 +552,11 @@ fn build_proof(location: &Location, record_sha256: String) -> Result<Proof, Erro
     let (contest, constituency) = (tree.contest.id.clone(), (*id).clone());
     let (top, mut path) = root_and_path(tree, tree.region_nodes(id, regions)?, location.region)?;
     let subject = if let Some((region, rows)) = location.region.and_then(|index| regions.iter().nth(index)) {
-        path.push(Step::Part(PartOf::Constituency));
+        path.push(Step::Part(TreeLevel::Constituency));
         let (top, steps) = root_and_path(tree, tree.leaves(rows), location.row)?;
         let region = region.cloned();
         if let Some(row) = location.row {
-            path = [steps, vec![Step::Part(PartOf::Region)], path].concat();
+            path = [steps, vec![Step::Part(TreeLevel::Region)], path].concat();
             let (count, stations) = (rows[row].count.clone(), tree.row_stations(rows[row]).to_vec());
             Subject::Station { contest, constituency, region, stations, count }
         } else {
@@ -568,7 +568,7 @@ fn build_proof(location: &Location, record_sha256: String) -> Result<Proof, Erro
     let (nation, steps) = root_and_path(tree, tree.constituency_nodes()?, Some(location.constituency))?;
     let root = tree.part(Level::Nation { election: tree.election }, Some(nation));
     path.extend(steps);
-    path.push(Step::Part(PartOf::Nation));
+    path.push(Step::Part(TreeLevel::Nation));
     Ok(Proof {
         record_sha256,
         root: hexadecimal(&root.hash),

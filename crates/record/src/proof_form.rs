@@ -15,7 +15,7 @@ use saylau_tally::text::Id;
 use crate::canonical;
 use crate::difference::Difference;
 use crate::error::Error;
-use crate::proof::{At, PartOf, Proof, Refusal, Step, Subject};
+use crate::proof::{At, Proof, Refusal, Step, Subject, TreeLevel};
 use crate::tree::Node;
 
 /// The format identifier of a proof.
@@ -66,7 +66,7 @@ pub(crate) fn read(bytes: &[u8]) -> Result<Proof, Refusal> {
     let proof = form.into_proof()?;
     // Require the canonical encoding, so that any change to the data yields a different proof.
     let expected = serde_json::to_value(Form::from_proof(&proof)).map_err(not_a_proof)?;
-    if let Some(difference) = Difference::of_json("proof", &expected, &found) {
+    if let Some(difference) = Difference::from_json("proof", &expected, &found) {
         return Err(Refusal::NotAProof(format!("{} is not in canonical form", difference.at)));
     }
     Ok(proof)
@@ -104,10 +104,10 @@ impl Form {
     fn into_proof(self) -> Result<Proof, Refusal> {
         let subject_accounts = self.subject.count().accounts.keys().copied();
         let accounts = sort_by_name(subject_accounts.chain(self.more_accounts.iter().copied()));
-        let levels: &[PartOf] = match self.subject {
-            Subject::Station { .. } => &[PartOf::Region, PartOf::Constituency, PartOf::Nation],
-            Subject::Region { .. } => &[PartOf::Constituency, PartOf::Nation],
-            Subject::Constituency { .. } => &[PartOf::Nation],
+        let levels: &[TreeLevel] = match self.subject {
+            Subject::Station { .. } => &[TreeLevel::Region, TreeLevel::Constituency, TreeLevel::Nation],
+            Subject::Region { .. } => &[TreeLevel::Constituency, TreeLevel::Nation],
+            Subject::Constituency { .. } => &[TreeLevel::Nation],
         };
         if self.path.len() != levels.len() {
             return Err(Refusal::Levels { expected: levels.len(), found: self.path.len() });
@@ -115,7 +115,7 @@ impl Form {
         let mut path = Vec::new();
         for (part, siblings) in levels.iter().zip(&self.path) {
             // Votes for different ballot papers are not added up above constituency level.
-            let without_votes = *part == PartOf::Nation && !self.same_paper;
+            let without_votes = *part == TreeLevel::Nation && !self.same_paper;
             let votes = if without_votes { 0 } else { self.subject.count().votes.len() };
             for sibling in siblings {
                 let at = At::Step(path.len() + 1);

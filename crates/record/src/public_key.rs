@@ -146,7 +146,7 @@ impl PublicKey {
     }
 
     /// Returns `true` if both keys have the same point, and therefore the same private key, regardless of their types.
-    pub fn is_of_the_same_holder(&self, other: &Self) -> bool {
+    pub fn has_same_owner(&self, other: &Self) -> bool {
         (self.curve, &self.point) == (other.curve, &other.point)
     }
 }
@@ -207,8 +207,8 @@ mod tests {
         let (plain, token) = (ed25519([7; 32]).unwrap(), sk_ed25519([7; 32]).unwrap());
         assert_ne!(plain, token);
         assert_eq!((plain.application(), token.application()), (None, Some(&b"ssh:"[..])));
-        assert!(plain.is_of_the_same_holder(&token));
-        assert!(!plain.is_of_the_same_holder(&ed25519([8; 32]).unwrap()));
+        assert!(plain.has_same_owner(&token));
+        assert!(!plain.has_same_owner(&ed25519([8; 32]).unwrap()));
     }
 
     #[test]

@@ -25,7 +25,7 @@ pub fn put_files(files: &[(&Path, &[u8])]) -> Result<(), Error> {
             fs::write(path, bytes).map_err(failed)?;
             continue;
         };
-        let staging = Staging::of(&target)?;
+        let staging = Staging::new(&target)?;
         let temporary = staging.join("file");
         write_file(&temporary, bytes).map_err(failed)?;
         if let Ok(existing) = fs::metadata(&target) {

@@ -42,13 +42,13 @@ pub trait Stored: Serialize + DeserializeOwned {
     fn renewed(&mut self, _sha256: String) {}
 
     /// Validates the record and returns the first internal inconsistency.
-    fn misfit(&self) -> Option<Difference>;
+    fn find_violation(&self) -> Option<Difference>;
 }
 
 /// The reason why a record could not be read.
 #[derive(Debug, thiserror::Error)]
 #[error("{}", self.to_message())]
-pub enum Unread {
+pub enum ReadError {
     /// The file could not be deserialised.
     Form(serde_json::Error),
     /// The record is internally inconsistent.
@@ -57,7 +57,7 @@ pub enum Unread {
     Later(String),
 }
 
-impl ToMessage for Unread {
+impl ToMessage for ReadError {
     fn to_message(&self) -> Message {
         match self {
             Self::Form(error) => msg!("not-a-result", error = format_args!("{error}")),
@@ -67,12 +67,12 @@ impl ToMessage for Unread {
     }
 }
 
-impl Unread {
+impl ReadError {
     /// Converts this into an [`Error`] about the file at `path`.
     pub fn at(self, path: PathBuf) -> Error {
         match self {
             Self::Form(source) => Error::NotARecord { path, source },
-            Self::Misfit(misfit) => Error::Damaged { path, reason: misfit.to_string() },
+            Self::Misfit(find_violation) => Error::Damaged { path, reason: find_violation.to_string() },
             Self::Later(program) => Error::Later { path, program },
         }
     }
@@ -100,12 +100,12 @@ struct Header {
 ///
 /// # Errors
 ///
-/// Returns [`Unread::Later`] if the record is from a newer release and cannot be read, [`Unread::Form`] if it is
-/// malformed, and [`Unread::Misfit`] if it is inconsistent.
-pub fn read<R: Stored>(bytes: &[u8]) -> Result<R, Unread> {
+/// Returns [`ReadError::Later`] if the record is from a newer release and cannot be read, [`ReadError::Form`] if it is
+/// malformed, and [`ReadError::Misfit`] if it is inconsistent.
+pub fn read<R: Stored>(bytes: &[u8]) -> Result<R, ReadError> {
     let Header { format, program } = serde_json::from_slice(bytes).unwrap_or_default();
     if is_later(&format, R::FORMAT) {
-        return Err(Unread::Later(if is_later(&program, PROGRAM) { program } else { format }));
+        return Err(ReadError::Later(if is_later(&program, PROGRAM) { program } else { format }));
     }
     // A malformed program name does not count as another release; validation rejects it below.
     let is_other_release = program != PROGRAM && !program.is_empty() && fit::program(&program).is_none();
@@ -114,18 +114,18 @@ pub fn read<R: Stored>(bytes: &[u8]) -> Result<R, Unread> {
     } else {
         serde_json::from_slice(bytes)
     };
-    let validated = parsed.map_err(Unread::Form).and_then(|record: R| {
+    let validated = parsed.map_err(ReadError::Form).and_then(|record: R| {
         if format != R::FORMAT && !(is_other_release && R::FORMER_FORMATS.contains(&format.as_str())) {
-            return Err(Unread::Misfit(difference(R::FILE, "", R::FORMAT.to_owned(), &format)));
+            return Err(ReadError::Misfit(difference(R::FILE, "", R::FORMAT.to_owned(), &format)));
         }
-        record.misfit().map_or(Ok(record), |misfit| Err(Unread::Misfit(misfit)))
+        record.find_violation().map_or(Ok(record), |find_violation| Err(ReadError::Misfit(find_violation)))
     });
     match validated {
         Ok(mut record) if is_other_release => {
             record.renewed(digest::sha256(bytes));
             Ok(record)
         }
-        Err(_) if is_later(&program, PROGRAM) => Err(Unread::Later(program)),
+        Err(_) if is_later(&program, PROGRAM) => Err(ReadError::Later(program)),
         validated => validated,
     }
 }

@@ -125,7 +125,7 @@ pub struct Record {
     pub digests: Digests,
     /// The SHA-256 digest of the original file, if the record was migrated from another release.
     #[serde(skip)]
-    pub renewed_from: Option<String>,
+    pub original_sha256: Option<String>,
     /// The findings as the file has them, if migration moved some of them to other members.
     #[serde(skip)]
     pub stored_findings: Option<FindingsRecord>,
@@ -136,7 +136,7 @@ pub struct Record {
 /// # Errors
 ///
 /// Returns an error if `record.json` cannot be read, is malformed or inconsistent, or needs a newer release.
-pub fn record_at(out: &Path) -> Result<Record, Error> {
+pub fn read_record_at(out: &Path) -> Result<Record, Error> {
     let path = out.join("record.json");
     reading::read(&result_file(&path)?).map_err(|unread| unread.at(path))
 }
@@ -157,7 +157,7 @@ impl Record {
     ///
     /// Returns an error if [`to_bytes`](Self::to_bytes) fails.
     pub fn sha256(&self) -> Result<String, Error> {
-        self.renewed_from.clone().map_or_else(|| Ok(digest::sha256(&self.to_bytes()?)), Ok)
+        self.original_sha256.clone().map_or_else(|| Ok(digest::sha256(&self.to_bytes()?)), Ok)
     }
 }
 
@@ -171,13 +171,13 @@ impl Stored for Record {
     }
 
     fn renewed(&mut self, sha256: String) {
-        self.renewed_from = Some(sha256);
+        self.original_sha256 = Some(sha256);
         self.edition.is_former = migration::applies_former_law(&self.program);
         migration::regenerate_explanations(self);
     }
 
-    fn misfit(&self) -> Option<Difference> {
-        fit::misfit(self)
+    fn find_violation(&self) -> Option<Difference> {
+        fit::find_violation(self)
     }
 }
 
@@ -236,7 +236,7 @@ pub struct FindingsRecord {
 
 impl FindingsRecord {
     /// Returns the total and accepted numbers of findings with the given severity.
-    pub fn of_severity(&self, severity: Severity) -> (u64, u64) {
+    pub fn count_severity(&self, severity: Severity) -> (u64, u64) {
         let matching = self.counts.iter().filter(|count| count.severity == severity);
         matching.fold((0, 0), |(found, accepted): (u64, u64), count| {
             (found.saturating_add(count.found), accepted.saturating_add(count.accepted))

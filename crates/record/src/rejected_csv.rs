@@ -25,7 +25,7 @@ pub fn write(set_aside: &[SetAside]) -> Result<Vec<u8>, Error> {
     writer.write_record(HEADER).map_err(|error| csv_error(&error))?;
     for row in rows {
         let line = row.place.line.to_string();
-        let cells = [cell::defuse(&row.place.file), line.into(), cell::defuse(&row.code), cell::defuse(&row.row)];
+        let cells = [cell::escape(&row.place.file), line.into(), cell::escape(&row.code), cell::escape(&row.row)];
         writer.write_record(cells.iter().map(|cell| cell.as_bytes())).map_err(|error| csv_error(&error))?;
     }
     writer.into_inner().map_err(|error| csv_error(&error))

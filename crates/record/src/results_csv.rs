@@ -18,7 +18,7 @@ use crate::error::Error;
 use crate::option_columns::OptionColumns;
 use crate::record::Record;
 use crate::secrecy::MergedRow;
-use crate::write::Pieces;
+use crate::write::ChunkSink;
 
 /// The columns that precede the accounts.
 const KEY_COLUMNS: [&str; 6] = ["contest", "level", "region", "constituency", "station", "stations"];
@@ -34,7 +34,7 @@ const CHUNK_SIZE: usize = 256 << 10;
 /// overflows.
 pub fn write(record: &Record, counts: &[impl Borrow<ContestCount>]) -> Result<Vec<u8>, Error> {
     let mut bytes = Vec::new();
-    write_in_pieces(record, counts, &mut |chunk| {
+    write_chunks(record, counts, &mut |chunk| {
         bytes.extend_from_slice(chunk);
         Ok(())
     })?;
@@ -46,7 +46,7 @@ pub fn write(record: &Record, counts: &[impl Borrow<ContestCount>]) -> Result<Ve
 /// # Errors
 ///
 /// Returns the same errors as [`write()`], and any error from `out`.
-pub fn write_in_pieces(record: &Record, counts: &[impl Borrow<ContestCount>], out: Pieces) -> Result<(), Error> {
+pub fn write_chunks(record: &Record, counts: &[impl Borrow<ContestCount>], out: ChunkSink) -> Result<(), Error> {
     let columns = Columns::new(record);
     let mut writer = RowWriter { bytes: Vec::new(), columns: &columns, out };
     writer.write_header()?;
@@ -195,7 +195,7 @@ struct VoteCell {
 struct RowWriter<'a> {
     bytes: Vec<u8>,
     columns: &'a Columns<'a>,
-    out: Pieces<'a>,
+    out: ChunkSink<'a>,
 }
 
 impl RowWriter<'_> {
@@ -352,7 +352,7 @@ impl RowWriter<'_> {
 
 /// Writes a text cell followed by a comma.
 fn write_text(bytes: &mut Vec<u8>, id: Option<&Id>) -> Result<(), Error> {
-    let text = id.map_or_default(|id| cell::defuse(id.as_str()));
+    let text = id.map_or_default(|id| cell::escape(id.as_str()));
     if !text.bytes().any(|byte| byte == b'"' || byte == b',' || byte.is_ascii_control()) {
         bytes.extend_from_slice(text.as_bytes());
         bytes.push(b',');

@@ -11,15 +11,15 @@ use std::path::Path;
 use crate::public_key::{KeyError, PublicKey};
 use saylau_i18n::message::{Message, msg};
 use saylau_tally::commission::{Commission, Member};
-use saylau_tally::text::{Id, is_of_file_manager};
+use saylau_tally::text::{Id, is_file_manager_name};
 
 use crate::difference::{Difference, difference};
 use crate::digest;
 use crate::error::Error;
-use crate::known::Backing;
+use crate::known::SignatureCount;
 use crate::left_behind::is_left_behind;
 use crate::signers::{Signers, fingerprint};
-use crate::sshsig::{self, Flaw};
+use crate::sshsig::{self, SignatureError};
 
 /// The name of the signatures folder in a result.
 pub const FOLDER: &str = "signatures";
@@ -66,7 +66,7 @@ pub enum Standing {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Wrong {
     /// The file is not a valid signature of the record or of its opinion.
-    Flawed(Flaw),
+    Flawed(SignatureError),
     /// The list of allowed signers does not match the record.
     Allowed,
     /// An opinion lacks its signature, or vice versa. Contains the name of the missing file.
@@ -81,11 +81,11 @@ pub enum Wrong {
 
 impl Signatures {
     /// Verifies `files` against the contents of `record.json` and its commission.
-    pub fn of(files: &SignatureFiles, record: &[u8], commission: Option<&Commission>) -> Self {
+    pub fn new(files: &SignatureFiles, record: &[u8], commission: Option<&Commission>) -> Self {
         let mut verifier = Verifier {
             files,
             record,
-            signers: Signers::of(commission),
+            signers: Signers::new(commission),
             signed: BTreeSet::new(),
             keys: Vec::new(),
             dissents: Vec::new(),
@@ -127,8 +127,8 @@ impl Signatures {
     }
 
     /// Counts the signatures against the commission that the result names, if any.
-    pub fn backing(&self) -> Option<Backing> {
-        self.commission.as_ref().map(|commission| Backing::new(commission, self.signed().len()))
+    pub fn backing(&self) -> Option<SignatureCount> {
+        self.commission.as_ref().map(|commission| SignatureCount::new(commission, self.signed().len()))
     }
 
     /// Returns `true` if enough members signed.
@@ -137,7 +137,7 @@ impl Signatures {
     }
 
     /// Returns the difference for the first invalid file.
-    pub fn first_wrong(&self) -> Option<Difference> {
+    pub fn first_invalid(&self) -> Option<Difference> {
         let (name, wrong) = self.files.iter().find_map(|(name, standing)| match standing {
             Standing::Wrong(wrong) => Some((name, wrong)),
             _ => None,
@@ -155,15 +155,15 @@ impl Wrong {
             FileKind::RecordSignature | FileKind::Unknown => (msg!("noun-this-record"), sshsig::RECORD),
         };
         match self {
-            Self::Flawed(Flaw::Form(found)) => (msg!("expected-signature-of", of), found.clone()),
-            Self::Flawed(Flaw::Key(KeyError::Type(key))) => {
+            Self::Flawed(SignatureError::Form(found)) => (msg!("expected-signature-of", of), found.clone()),
+            Self::Flawed(SignatureError::Key(KeyError::Type(key))) => {
                 (msg!("expected-signature-algorithm", of), msg!("found-key-type", key))
             }
-            Self::Flawed(Flaw::Key(key)) => (msg!("expected-signature-of", of), msg!("found-non-key", key)),
-            Self::Flawed(Flaw::Namespace(namespace)) => {
+            Self::Flawed(SignatureError::Key(key)) => (msg!("expected-signature-of", of), msg!("found-non-key", key)),
+            Self::Flawed(SignatureError::Namespace(namespace)) => {
                 (msg!("expected-namespace", wanted), msg!("found-namespace", namespace))
             }
-            Self::Flawed(Flaw::Other) => (msg!("expected-signature-of", of), msg!("found-wrong-signature")),
+            Self::Flawed(SignatureError::Other) => (msg!("expected-signature-of", of), msg!("found-wrong-signature")),
             Self::Allowed => (msg!("expected-record-signers"), msg!("found-other-signers")),
             Self::Alone(missing) => (msg!("expected-companion-file", missing), msg!("noun-nothing")),
             Self::NoText => (msg!("expected-utf8-opinion"), msg!("found-binary-data")),
@@ -209,11 +209,11 @@ impl SignatureFiles {
     }
 
     /// Like [`read`](Self::read), but takes the names and contents of files in memory.
-    pub fn of_files<'f>(files: impl IntoIterator<Item = (&'f str, &'f [u8])>) -> Self {
+    pub fn from_files<'f>(files: impl IntoIterator<Item = (&'f str, &'f [u8])>) -> Self {
         let file = |(name, bytes): (&str, &[u8])| {
             (sanitise_name(name), (is_safe_name(name) && bytes.len() as u64 <= MAX_FILE_SIZE).then(|| bytes.to_vec()))
         };
-        Self(files.into_iter().filter(|(name, _)| !is_of_file_manager(name)).map(file).collect())
+        Self(files.into_iter().filter(|(name, _)| !is_file_manager_name(name)).map(file).collect())
     }
 
     fn get(&self, name: &str) -> Option<&[u8]> {

@@ -28,8 +28,8 @@ pub fn read_usable(line: &str) -> Result<PublicKey, KeyError> {
 pub struct Signers<'a>(Vec<(&'a Member, PublicKey)>);
 
 impl<'a> Signers<'a> {
-    /// Collects the members who have a key. The commission should already have been validated with [`misfit`].
-    pub fn of(commission: Option<&'a Commission>) -> Self {
+    /// Collects the members who have a key. The commission should already have been validated with [`find_violation`].
+    pub fn new(commission: Option<&'a Commission>) -> Self {
         let members = commission.into_iter().flat_map(|commission| &commission.members);
         Self(members.filter_map(|member| Some((member, PublicKey::read(member.key.as_deref()?).ok()?))).collect())
     }
@@ -73,7 +73,7 @@ pub fn fingerprint_of(member: &Member) -> Option<String> {
 }
 
 /// Validates a record's commission by the rules for `election.toml` and returns the first violation.
-pub fn misfit(commission: &Commission) -> Option<Difference> {
+pub fn find_violation(commission: &Commission) -> Option<Difference> {
     let invalid = |at: &str, expected: Message, found: Message| {
         Some(difference("record.json", format!("commission.{at}"), expected, found))
     };
@@ -89,7 +89,7 @@ pub fn misfit(commission: &Commission) -> Option<Difference> {
     for (index, member) in commission.members.iter().enumerate() {
         let (id, earlier) = (member.id.as_str(), &commission.members[..index]);
         let at = |field: &str| format!("members[{index}].{field}");
-        if !Member::is_fit(id) {
+        if !Member::is_valid_id(id) {
             return invalid(&at("id"), msg!("expected-member-id"), id.to_message());
         }
         if earlier.iter().any(|other| other.id == member.id) {
@@ -98,7 +98,7 @@ pub fn misfit(commission: &Commission) -> Option<Difference> {
         let Some(line) = &member.key else { continue };
         let expected = match PublicKey::read(line) {
             Ok(key) if key.line() != *line => msg!("expected-bare-key"),
-            Ok(key) if keys.iter().any(|other| other.is_of_the_same_holder(&key)) => msg!("expected-unique-keys"),
+            Ok(key) if keys.iter().any(|other| other.has_same_owner(&key)) => msg!("expected-unique-keys"),
             Ok(key) => {
                 keys.push(key);
                 continue;

@@ -19,7 +19,7 @@ const END: &str = "-----END SSH SIGNATURE-----";
 
 /// The reason why a signature failed verification.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Flaw {
+pub enum SignatureError {
     /// The file is not a well-formed OpenSSH signature. The message describes what was found instead.
     ///
     /// The English text can be stored in a finding (see `below::differs`), so it must not be reworded.
@@ -38,18 +38,20 @@ pub enum Flaw {
 ///
 /// Returns an error if the signature is malformed, its key is not allowed, its namespace is not `namespace`, or it does
 /// not match `message`.
-pub fn signer(file: &[u8], namespace: &str, message: &[u8]) -> Result<PublicKey, Flaw> {
+pub fn signer(file: &[u8], namespace: &str, message: &[u8]) -> Result<PublicKey, SignatureError> {
     let signature = parse(file)?;
     let ssh_key = ssh_key::PublicKey::from(signature.public_key().clone());
-    let key = PublicKey::from_wire(&ssh_key.to_bytes().map_err(|_| malformed())?).map_err(Flaw::Key)?;
+    let key = PublicKey::from_wire(&ssh_key.to_bytes().map_err(|_| malformed())?).map_err(SignatureError::Key)?;
     if signature.namespace() != namespace {
-        return Err(Flaw::Namespace(signature.namespace().replace(|c: char| !c.is_ascii_graphic(), "\u{fffd}")));
+        return Err(SignatureError::Namespace(
+            signature.namespace().replace(|c: char| !c.is_ascii_graphic(), "\u{fffd}"),
+        ));
     }
     if signature.algorithm() != ssh_key.algorithm() || (key.curve() == Curve::P256 && !has_minimal_integers(&signature))
     {
         return Err(malformed());
     }
-    ssh_key.verify(namespace, message, &signature).map_err(|_| Flaw::Other)?;
+    ssh_key.verify(namespace, message, &signature).map_err(|_| SignatureError::Other)?;
     Ok(key)
 }
 
@@ -69,12 +71,12 @@ pub fn sign(key: &PrivateKey, namespace: &str, message: &[u8]) -> Option<Vec<u8>
 /// # Errors
 ///
 /// Returns an error if the signature is malformed.
-pub fn as_openssh_writes(file: &[u8]) -> Result<Vec<u8>, Flaw> {
+pub fn rewrap(file: &[u8]) -> Result<Vec<u8>, SignatureError> {
     armor(&parse(file)?).ok_or_else(malformed)
 }
 
 /// Parses a signature and applies the restrictions of the record format, which `verify.html` also enforces.
-fn parse(file: &[u8]) -> Result<SshSig, Flaw> {
+fn parse(file: &[u8]) -> Result<SshSig, SignatureError> {
     let bytes = dearmor(file)?;
     let signature = match SshSig::decode(&mut Decoder::from_bytes(&bytes).map_err(|_| malformed())?) {
         Ok(signature) if signature.version() == SshSig::VERSION => signature,
@@ -101,22 +103,22 @@ fn armor(signature: &SshSig) -> Option<Vec<u8>> {
 }
 
 /// Decodes the armor. Unlike the PEM parser of `ssh-key`, this ignores whitespace, because email may rewrap lines.
-fn dearmor(file: &[u8]) -> Result<Vec<u8>, Flaw> {
-    let text = std::str::from_utf8(file).map_err(|_| Flaw::Form(msg!("found-binary-data")))?;
-    let body = text.strip_prefix(BEGIN).ok_or(Flaw::Form(msg!("found-no-signature-header")))?;
-    let (body, rest) = body.split_once(END).ok_or(Flaw::Form(msg!("found-truncated-signature")))?;
+fn dearmor(file: &[u8]) -> Result<Vec<u8>, SignatureError> {
+    let text = std::str::from_utf8(file).map_err(|_| SignatureError::Form(msg!("found-binary-data")))?;
+    let body = text.strip_prefix(BEGIN).ok_or(SignatureError::Form(msg!("found-no-signature-header")))?;
+    let (body, rest) = body.split_once(END).ok_or(SignatureError::Form(msg!("found-truncated-signature")))?;
     if !rest.trim_ascii().is_empty() {
-        return Err(Flaw::Form(msg!("found-trailing-data")));
+        return Err(SignatureError::Form(msg!("found-trailing-data")));
     }
     base64::decode(&body.split_ascii_whitespace().collect::<String>()).ok_or_else(malformed)
 }
 
-fn malformed() -> Flaw {
-    Flaw::Form(msg!("found-damaged-signature"))
+fn malformed() -> SignatureError {
+    SignatureError::Form(msg!("found-damaged-signature"))
 }
 
-fn unsupported_version() -> Flaw {
-    Flaw::Form(msg!("found-signature-version"))
+fn unsupported_version() -> SignatureError {
+    SignatureError::Form(msg!("found-signature-version"))
 }
 
 #[cfg(test)]
@@ -154,23 +156,23 @@ mod tests {
             [fixture!("ed", "ed"), fixture!("p256", "p256"), fixture!("sk-ed", "sk-ed"), fixture!("sk-p256", "sk-p256")]
         {
             let other = signer(signature.as_bytes(), RECORD, &[MESSAGE, b" "].concat());
-            assert_eq!(other, Err(Flaw::Other), "{signature}");
+            assert_eq!(other, Err(SignatureError::Other), "{signature}");
         }
     }
 
     #[test]
     fn rejects_other_namespace() {
         let (signature, _) = fixture!("ed-namespace", "ed");
-        assert_eq!(signer(signature.as_bytes(), RECORD, MESSAGE), Err(Flaw::Namespace("file".to_owned())));
+        assert_eq!(signer(signature.as_bytes(), RECORD, MESSAGE), Err(SignatureError::Namespace("file".to_owned())));
         let (signature, _) = fixture!("ed", "ed");
-        assert_eq!(signer(signature.as_bytes(), DISSENT, MESSAGE), Err(Flaw::Namespace(RECORD.to_owned())));
+        assert_eq!(signer(signature.as_bytes(), DISSENT, MESSAGE), Err(SignatureError::Namespace(RECORD.to_owned())));
     }
 
     #[test]
     fn rejects_unsupported_key_types() {
         for (signature, key) in [fixture!("rsa", "rsa"), fixture!("p384", "p384")] {
             let found = signer(signature.as_bytes(), RECORD, MESSAGE);
-            assert_eq!(found, Err(Flaw::Key(key.unwrap_err())));
+            assert_eq!(found, Err(SignatureError::Key(key.unwrap_err())));
         }
     }
 
@@ -198,9 +200,9 @@ mod tests {
         let (signature, _) = fixture!("ed", "ed");
         for text in [format!("x{signature}"), format!("{signature}x"), format!("{signature}{signature}"), String::new()]
         {
-            assert!(matches!(signer(text.as_bytes(), RECORD, MESSAGE), Err(Flaw::Form(_))), "{text}");
+            assert!(matches!(signer(text.as_bytes(), RECORD, MESSAGE), Err(SignatureError::Form(_))), "{text}");
         }
-        assert!(matches!(signer(&[0xff; 300], RECORD, MESSAGE), Err(Flaw::Form(_))));
+        assert!(matches!(signer(&[0xff; 300], RECORD, MESSAGE), Err(SignatureError::Form(_))));
     }
 
     /// Splits a signature into its version and its five strings: key, namespace, reserved, hash and signature.
@@ -214,7 +216,7 @@ mod tests {
         strings.iter().flat_map(|string| string.encode_vec().unwrap()).collect()
     }
 
-    fn verify_fields(version: u32, strings: &[Vec<u8>; 5]) -> Result<PublicKey, Flaw> {
+    fn verify_fields(version: u32, strings: &[Vec<u8>; 5]) -> Result<PublicKey, SignatureError> {
         let strings = encode_strings(&strings.each_ref().map(Vec::as_slice));
         let bytes = [b"SSHSIG", &version.to_be_bytes()[..], &strings].concat();
         signer(format!("{BEGIN}{}{END}", base64::encode(&bytes)).as_bytes(), RECORD, MESSAGE)
@@ -254,7 +256,7 @@ mod tests {
     fn restores_line_wrapping_of_openssh() {
         for (signature, _) in [fixture!("ed", "ed"), fixture!("p256", "p256"), fixture!("sk-ed", "sk-ed")] {
             let rewrapped = signature.replace('\n', " ");
-            assert_eq!(as_openssh_writes(rewrapped.as_bytes()).unwrap(), signature.as_bytes());
+            assert_eq!(rewrap(rewrapped.as_bytes()).unwrap(), signature.as_bytes());
         }
     }
 }

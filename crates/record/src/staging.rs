@@ -33,7 +33,7 @@ impl Staging {
     /// # Errors
     ///
     /// Returns [`Error::Write`] if the parent of `target` does not exist or a folder cannot be created in it.
-    pub fn of(target: &Path) -> Result<Self, Error> {
+    pub fn new(target: &Path) -> Result<Self, Error> {
         // The target may be a path such as `.`, or a symlink to another file system.
         let target = &fs::canonicalize(target).unwrap_or_else(|_| target.to_owned());
         let parent = parent(target);
@@ -297,7 +297,7 @@ mod tests {
     #[test]
     fn removes_only_stale_staging_folders() {
         let parent = tempfile::tempdir().unwrap();
-        let active = Staging::of(&parent.path().join("out")).unwrap();
+        let active = Staging::new(&parent.path().join("out")).unwrap();
         fs::write(active.join("record.json"), "half").unwrap();
         let stale = parent.path().join(".saylau-new-abc");
         fs::create_dir(&stale).unwrap();
@@ -309,7 +309,7 @@ mod tests {
         let link = parent.path().join(".saylau-new-link");
         std::os::unix::fs::symlink(&others[0], &link).unwrap();
 
-        let next = Staging::of(&parent.path().join("out")).unwrap();
+        let next = Staging::new(&parent.path().join("out")).unwrap();
         assert!(!stale.exists());
         assert!(active.join("record.json").exists() && next.folder.path().exists());
         assert!(link.exists() && others.iter().all(|folder| folder.exists()));
@@ -346,7 +346,7 @@ mod tests {
         let parent = tempfile::tempdir().unwrap();
         let out = parent.path().join("out");
         fs::create_dir_all(out.join("inner")).unwrap();
-        let staging = Staging::of(&out.join("inner/..")).unwrap();
+        let staging = Staging::new(&out.join("inner/..")).unwrap();
         assert_eq!(staging.folder.path().parent(), Some(fs::canonicalize(parent.path()).unwrap().as_path()));
     }
 

@@ -10,7 +10,7 @@ use saylau_tally::finding::Severity;
 use saylau_tally::text::Id;
 
 use crate::certification::is_resolved;
-use crate::known::Backing;
+use crate::known::SignatureCount;
 use crate::record::Record;
 use crate::signatures::Signatures;
 
@@ -52,7 +52,7 @@ pub struct Progress {
 
 impl State {
     /// Determines the state of a record, taking its signatures into account if given.
-    pub fn of(record: &Record, signatures: Option<&Signatures>) -> Self {
+    pub fn new(record: &Record, signatures: Option<&Signatures>) -> Self {
         Self::with_signers(record, signatures.map_or(0, |signatures| signatures.signed().len()))
     }
 
@@ -69,8 +69,8 @@ impl State {
         if record.has_open_question() {
             return Self::Open;
         }
-        let backing = record.commission.as_ref().map(|commission| Backing::new(commission, signers));
-        if let Some(Backing { signed, members, .. }) =
+        let backing = record.commission.as_ref().map(|commission| SignatureCount::new(commission, signers));
+        if let Some(SignatureCount { signed, members, .. }) =
             backing.filter(|backing| backing.suffices() && !record.provisional)
         {
             return Self::Certified { signed, members };
@@ -87,7 +87,7 @@ impl State {
 impl Record {
     /// Returns `true` if an outcome is unresolved or a blocking finding has not been accepted.
     pub(crate) fn has_open_question(&self) -> bool {
-        let (blocking, accepted) = self.findings.of_severity(Severity::Blocking);
+        let (blocking, accepted) = self.findings.count_severity(Severity::Blocking);
         accepted < blocking || !self.results.iter().all(is_resolved)
     }
 

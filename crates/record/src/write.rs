@@ -31,7 +31,7 @@ pub struct Written {
 }
 
 /// A callback that receives the contents of a file in chunks.
-pub type Pieces<'p> = &'p mut dyn FnMut(&[u8]) -> Result<(), Error>;
+pub type ChunkSink<'p> = &'p mut dyn FnMut(&[u8]) -> Result<(), Error>;
 
 /// A file that is generated while it is written, because it may be too large to keep in memory.
 pub struct Streamed<'s> {
@@ -40,7 +40,7 @@ pub struct Streamed<'s> {
     /// Its SHA-256 digest.
     pub sha256: &'s str,
     /// Produces its contents.
-    pub make: &'s dyn Fn(Pieces) -> Result<(), Error>,
+    pub make: &'s dyn Fn(ChunkSink) -> Result<(), Error>,
 }
 
 impl Streamed<'_> {
@@ -98,7 +98,7 @@ impl Bundle {
     ) -> Result<Written, Error> {
         let replaces = self.replaces(out)?;
         fs::create_dir_all(parent(out)).map_err(|source| failed(parent(out), source))?;
-        let staging = Staging::of(out)?;
+        let staging = Staging::new(out)?;
         let staged = staging.join("result");
         fs::create_dir(&staged).map_err(|source| failed(&staged, source))?;
         for (name, bytes) in &self.files {
@@ -219,7 +219,7 @@ mod tests {
     fn setup() -> (TempDir, Staging, PathBuf, PathBuf) {
         let folder = tempfile::tempdir().unwrap();
         let out = folder.path().join("result");
-        let staging = Staging::of(&out).unwrap();
+        let staging = Staging::new(&out).unwrap();
         let staged = staging.join("result");
         for (path, text) in [(&staged, "new"), (&out, "old")] {
             fs::create_dir(path).unwrap();

@@ -80,7 +80,7 @@ fn refusal_reasons(certification: &Certification) -> Vec<String> {
 impl Report<'_> {
     /// Returns a sentence or two that announce the outcome.
     pub fn headline(&self, language: Language) -> String {
-        who_won(self.documents.record(), &Words::of(language)).join("\n")
+        who_won(self.documents.record(), &Words::new(language)).join("\n")
     }
 
     /// Returns the warnings, the outcome, the table of votes, the law and the assumptions, as text for a terminal.
@@ -123,7 +123,7 @@ impl Report<'_> {
     fn write_inputs(&self, folder: &Path) -> Result<(), CertifyError> {
         let write_error = |source| staging::failed(folder, source);
         fs::create_dir_all(staging::parent(folder)).map_err(write_error)?;
-        let staging = Staging::of(folder)?;
+        let staging = Staging::new(folder)?;
         let staged = staging.join("election");
         for (file, name) in self.count.files() {
             copy_file(file, &staged.join(name)).map_err(write_error)?;

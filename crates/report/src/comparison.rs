@@ -17,7 +17,7 @@ use crate::findings_csv;
 use crate::format::render_error;
 use crate::view::lookup;
 use saylau_record::error::Error;
-use saylau_record::record::{Record, record_at};
+use saylau_record::record::{Record, read_record_at};
 use saylau_record::result_file::result_file;
 use saylau_record::signatures::{SignatureFiles, Signatures};
 use saylau_record::state::State;
@@ -176,11 +176,11 @@ pub(crate) struct LoadedResult {
 
 impl LoadedResult {
     pub(crate) fn load(folder: &Path) -> Result<Self, Error> {
-        let record = record_at(folder)?;
+        let record = read_record_at(folder)?;
         let read = |name: &str| result_file(&folder.join(name));
         let damaged = |name: &str, reason: String| Error::Damaged { path: folder.join(name), reason };
         let bytes = read("record.json")?;
-        let signatures = Signatures::of(&SignatureFiles::read(folder)?, &bytes, record.commission.as_ref());
+        let signatures = Signatures::new(&SignatureFiles::read(folder)?, &bytes, record.commission.as_ref());
         let sha256 = digest::sha256(&bytes);
         let results = read("results.csv")?;
         let counts = results_csv::read(&results, &record).map_err(|reason| damaged("results.csv", reason))?;
@@ -192,7 +192,7 @@ impl LoadedResult {
     fn summary(&self) -> ComparedResult {
         ComparedResult {
             record_sha256: self.sha256.clone(),
-            state: State::of(&self.record, Some(&self.signatures)),
+            state: State::new(&self.record, Some(&self.signatures)),
             edition: self.record.edition.name.clone(),
             replaces: self.record.replaces.clone(),
         }

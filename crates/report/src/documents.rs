@@ -25,10 +25,10 @@ use saylau_record::corrections::{Corrections, split_withheld};
 use saylau_record::disclosure::{self, Disclosed};
 use saylau_record::error::Error;
 use saylau_record::merge::merge;
-use saylau_record::record::{Digests, FORMAT, Record, record_at};
+use saylau_record::record::{Digests, FORMAT, Record, read_record_at};
 use saylau_record::result_file::result_file;
 use saylau_record::secrecy::{self, MergedRow, Secrecy};
-use saylau_record::write::{Pieces, Streamed, Written};
+use saylau_record::write::{ChunkSink, Streamed, Written};
 use saylau_record::{annulments, digest, overwrite, parts, rejected_csv, replaced, results_csv, tree};
 
 /// The folder layout of an election result.
@@ -47,7 +47,7 @@ pub(crate) static ELECTION: Form = Form {
         "verify.html",
     ],
     // Releases up to 0.6 did not write it.
-    sometimes: Some(outcome_csv::FILE),
+    optional_file: Some(outcome_csv::FILE),
     signed: true,
 };
 
@@ -109,7 +109,7 @@ fn render_results(
     keep_bytes: bool,
 ) -> Result<(String, Option<Vec<u8>>), Error> {
     let (mut hasher, mut bytes) = (Sha256::default(), keep_bytes.then(Vec::new));
-    results_csv::write_in_pieces(record, counts, &mut |piece| {
+    results_csv::write_chunks(record, counts, &mut |piece| {
         hasher.update(piece);
         if let Some(bytes) = &mut bytes {
             bytes.extend_from_slice(piece);
@@ -173,7 +173,7 @@ impl Documents {
         if secrecy.withholds_inputs() {
             secrecy::withhold_digests(&mut sources, policy.definition_has_digests);
         }
-        let inputs = digest::list_of(&sources);
+        let inputs = digest::list_sources(&sources);
         let rows_set_aside = certification.set_aside.len() as u64;
         let correct = |all| {
             let (made, withheld) = split_withheld(all, &secrecy.merged, &sums);
@@ -215,7 +215,7 @@ impl Documents {
                 rejected_csv: digest::sha256(&rejected),
                 inputs_sha256: digest::sha256(&inputs),
             },
-            renewed_from: None,
+            original_sha256: None,
             stored_findings: None,
         };
         record.earlier = certification.earlier.map(|earlier| replaced::publish(earlier, &record, &counts));
@@ -252,7 +252,7 @@ impl Documents {
         record.roots = roots;
         record.digests.results_csv.clone_from(&sha256);
         if let Some(edition) = record.edition.law() {
-            (record.closeness, record.certainty) = record.nearness(edition);
+            (record.closeness, record.certainty) = record.margins(edition);
         }
         let bytes = record.to_bytes()?;
         let page = html::render_report(&record, stations.clone(), &[], false)?;
@@ -301,7 +301,7 @@ impl Documents {
     /// # Errors
     ///
     /// Returns an error if the record cannot be serialised or the page cannot be rendered.
-    pub fn page_alone(&self) -> Result<Vec<u8>, Error> {
+    pub fn standalone_page(&self) -> Result<Vec<u8>, Error> {
         html::render_report(&self.record, self.stations.clone(), &[], true)
     }
 
@@ -425,7 +425,7 @@ pub fn write(out: &Path, certification: &Certification) -> Result<Written, Error
 
 /// Like [`Documents::disclosed_with`], but reads both results from disk.
 pub(crate) fn find_disclosure(former: &Path, out: &Path) -> Result<Option<Disclosed>, Error> {
-    let Ok(record) = record_at(out) else { return Ok(None) };
+    let Ok(record) = read_record_at(out) else { return Ok(None) };
     let results = result_file(&out.join(RESULTS))?;
     find_disclosure_with(former, &record, || &results)
 }
@@ -435,7 +435,7 @@ fn find_disclosure_with<'r>(
     record: &Record,
     results: impl FnOnce() -> &'r [u8],
 ) -> Result<Option<Disclosed>, Error> {
-    let Ok(before) = record_at(former) else { return Ok(None) };
+    let Ok(before) = read_record_at(former) else { return Ok(None) };
     let nothing_merged = before.secrecy.merged.is_empty() && record.secrecy.merged.is_empty();
     if before.election.id != record.election.id || nothing_merged {
         return Ok(None);
@@ -470,7 +470,7 @@ impl Documents {
         let (Some(rows), Record { digests, .. }) = (&self.rows, &self.record) else {
             return self.bundle.write_with(out, None, decide);
         };
-        let make = &|out: Pieces| results_csv::write_in_pieces(&self.record, (*rows.counts).as_ref(), out);
+        let make = &|out: ChunkSink| results_csv::write_chunks(&self.record, (*rows.counts).as_ref(), out);
         self.bundle.write_with(out, Some(&Streamed { name: RESULTS, sha256: &digests.results_csv, make }), decide)
     }
 

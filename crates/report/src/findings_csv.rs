@@ -102,12 +102,12 @@ pub(crate) fn extract_listed(bytes: &[u8]) -> Result<Vec<u8>, String> {
 /// Serialises `findings.csv`. `election` is `None` for a parliamentary vote, whose findings do not refer to ballot
 /// options.
 pub(crate) fn write(ordered: &[ListedFinding], election: Option<&Election>) -> Result<Vec<u8>, Error> {
-    let words = Words::of(Language::English);
+    let words = Words::new(Language::English);
     let mut writer = csv_writer();
     writer.write_record(HEADER).map_err(render_error(FILE))?;
     for listed in ordered {
         let row = format_row(listed, election, &words);
-        writer.write_record(row.iter().map(|cell| cell::defuse(cell).into_owned())).map_err(render_error(FILE))?;
+        writer.write_record(row.iter().map(|cell| cell::escape(cell).into_owned())).map_err(render_error(FILE))?;
     }
     writer.into_inner().map_err(render_error(FILE))
 }
@@ -153,7 +153,7 @@ pub(crate) fn message(finding: &Finding, election: Option<&Election>, words: &Wo
         let option = constituencies.clone().find_map(|constituency| constituency.option(id));
         option.map_or_else(|| id.to_string(), |option| words.translate(&option.name))
     };
-    let mut values = Values::of(&finding.values, words, name);
+    let mut values = Values::from_record(&finding.values, words, name);
     // The value is an account's key; show its translated name instead.
     if let Some(account) = text("line").and_then(Account::from_name) {
         values = values.text("line", words.account(account));

@@ -5,7 +5,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use saylau_record::cell::defuse;
+use saylau_record::cell::escape;
 use saylau_record::error::Error;
 use saylau_record::record::Record;
 use saylau_tally::election::{BallotOption, Constituency, Contest, Election, Party, Role, Round};
@@ -70,7 +70,7 @@ pub fn outcome_csv(record: &Record) -> Result<Vec<u8>, Error> {
                 status,
                 &seats.map_or_default(|seats| seats.to_string()),
             ];
-            writer.write_record(cells.map(|cell| defuse(cell).into_owned())).map_err(render_error(FILE))?;
+            writer.write_record(cells.map(|cell| escape(cell).into_owned())).map_err(render_error(FILE))?;
         }
     }
     writer.into_inner().map_err(render_error(FILE))
@@ -89,7 +89,8 @@ pub(crate) fn party<'e>(
 
 /// Returns each ballot paper with its rows, ordered by round and then by decreasing votes.
 pub(crate) fn rows_by_paper(record: &Record) -> impl Iterator<Item = (&Contest, &Constituency, Vec<Row<'_>>)> {
-    let (contests, (blocking, accepted)) = (&record.election.contests, record.findings.of_severity(Severity::Blocking));
+    let (contests, (blocking, accepted)) =
+        (&record.election.contests, record.findings.count_severity(Severity::Blocking));
     // Missing stations are blocking findings too, but they affect only their own constituencies.
     let is_in_doubt = accepted < blocking && contests.iter().all(|contest| record.progress(&contest.id).is_none());
     contests.iter().zip(&record.results).zip(&record.sums).flat_map(move |((contest, result), sums)| {

@@ -25,13 +25,13 @@ use saylau_record::difference::Difference;
 use saylau_record::digest;
 use saylau_record::error::Error;
 use saylau_record::openssh;
-use saylau_record::private_key::{PrivateKey, Unusable};
+use saylau_record::private_key::{PrivateKey, PrivateKeyError};
 use saylau_record::reading;
 use saylau_record::record::Record;
 use saylau_record::result_file::result_file;
 use saylau_record::signatures::{ALLOWED, FOLDER, SignatureFiles, Signatures, Standing, read_file};
 use saylau_record::signers::{Signers, fingerprint};
-use saylau_record::sshsig::{self, DISSENT, Flaw, RECORD};
+use saylau_record::sshsig::{self, DISSENT, RECORD, SignatureError};
 use saylau_record::staging::{Staging, hold, sync_folder};
 use saylau_record::staging::{overtaken, put, write_file};
 
@@ -149,7 +149,7 @@ impl ToSign {
     /// # Errors
     ///
     /// Returns an error if the digests differ.
-    pub fn is_what_was_looked_at(&self, sha256: &str) -> Result<(), Error> {
+    pub fn check_digest(&self, sha256: &str) -> Result<(), Error> {
         let expected: String = sha256.split_whitespace().collect::<String>().to_ascii_lowercase();
         let found = self.sha256();
         if expected == found {
@@ -230,7 +230,7 @@ impl ToSign {
         };
         let reject = |reason: Message| Error::Signature { path: path.to_owned(), reason };
         let signature_error = |flaw| reject(signature_error_message(&flaw, namespace, signed_file));
-        let signature = sshsig::as_openssh_writes(&signature).map_err(signature_error)?;
+        let signature = sshsig::rewrap(&signature).map_err(signature_error)?;
         let key = sshsig::signer(&signature, namespace, message).map_err(signature_error)?;
         let member = self.member(&key).ok_or_else(|| reject(self.non_member_message(&key)))?;
         Ok((member, signature))
@@ -242,10 +242,12 @@ impl ToSign {
         let file = read_file(path)?.ok_or_else(damaged)?;
         let key = match PrivateKey::read(&file) {
             Ok(key) => key,
-            Err(Unusable::Form) if !is_pem(&file) => return Err(damaged()),
-            Err(Unusable::Key(error)) => return Err(reject(error.to_message())),
+            Err(PrivateKeyError::Form) if !is_pem(&file) => return Err(damaged()),
+            Err(PrivateKeyError::Key(error)) => return Err(reject(error.to_message())),
             // A public key refers to the matching private key in an agent.
-            Err(Unusable::Form | Unusable::Public | Unusable::Passphrase | Unusable::Token) => {
+            Err(
+                PrivateKeyError::Form | PrivateKeyError::Public | PrivateKeyError::Passphrase | PrivateKeyError::Token,
+            ) => {
                 return openssh::sign(path, namespace, message).map_err(reject);
             }
         };
@@ -256,7 +258,7 @@ impl ToSign {
     }
 
     fn member(&self, key: &PublicKey) -> Option<Member> {
-        Signers::of(Some(&self.commission)).whose(key).cloned()
+        Signers::new(Some(&self.commission)).whose(key).cloned()
     }
 
     fn non_member_message(&self, key: &PublicKey) -> Message {
@@ -287,7 +289,7 @@ impl ToSign {
             return Err(Error::Overtaken { path: out.clone() });
         }
         let mut signature_files = SignatureFiles::read(out)?;
-        let signatures = Signatures::of(&signature_files, &self.bytes, Some(&self.commission));
+        let signatures = Signatures::new(&signature_files, &self.bytes, Some(&self.commission));
         let is_replaced = |name: &str| name == ALLOWED || files.iter().any(|(_, file, _)| file == name);
         validate_existing_signatures(out, &signatures, is_replaced)?;
         for (_, name, _) in &files {
@@ -299,8 +301,8 @@ impl ToSign {
             by.push((member, out.join(FOLDER).join(&name)));
             signature_files.0.insert(name, Some(bytes));
         }
-        let signatures = Signatures::of(&signature_files, &self.bytes, Some(&self.commission));
-        let staging = Staging::of(out).map_err(|error| explain_parent_error(out, error))?;
+        let signatures = Signatures::new(&signature_files, &self.bytes, Some(&self.commission));
+        let staging = Staging::new(out).map_err(|error| explain_parent_error(out, error))?;
         let staged = staging.join("result");
         self.write(&staged, &signature_files, &signatures, added)?;
         put(&staged, out, true).map_err(|error| explain_parent_error(out, error))?;
@@ -316,7 +318,7 @@ impl ToSign {
         added: &[&Path],
     ) -> Result<(), Error> {
         let mut files = Vec::new();
-        let optional_file = self.form.sometimes.filter(|name| self.out.join(name).exists());
+        let optional_file = self.form.optional_file.filter(|name| self.out.join(name).exists());
         for name in self.form.files.iter().copied().chain(optional_file).filter(|name| *name != OUTPUTS) {
             files.push((name, result_file(&self.out.join(name))?));
         }
@@ -388,7 +390,7 @@ pub fn write_page(out: &Path) -> Result<PathBuf, Error> {
         stored.with_page(|record| documents::render_page(record, results, &signed))?
     };
     files.push((OUTPUTS, outputs(&files)));
-    let staging = Staging::of(out).map_err(|error| explain_parent_error(out, error))?;
+    let staging = Staging::new(out).map_err(|error| explain_parent_error(out, error))?;
     let staged = staging.join("result");
     write_signed(&staged, &files, &SignatureFiles::read(out)?)?;
     put(&staged, out, true).map_err(|error| explain_parent_error(out, error))?;
@@ -464,15 +466,15 @@ pub(crate) fn first_failure(verification: &Verification, out: &Path) -> Option<M
     Some(Message::in_each_language(|language| visible(message.get(language)).into_owned()))
 }
 
-fn signature_error_message(flaw: &Flaw, namespace: &str, of: &Path) -> Message {
+fn signature_error_message(flaw: &SignatureError, namespace: &str, of: &Path) -> Message {
     let of = of.display();
     match flaw {
-        Flaw::Form(found) => msg!("not-a-signature", found),
-        Flaw::Key(error @ KeyError::Type(_)) => error.to_message(),
-        Flaw::Key(_) => msg!("signature-key-invalid"),
-        Flaw::Namespace(other) => {
+        SignatureError::Form(found) => msg!("not-a-signature", found),
+        SignatureError::Key(error @ KeyError::Type(_)) => error.to_message(),
+        SignatureError::Key(_) => msg!("signature-key-invalid"),
+        SignatureError::Namespace(other) => {
             msg!("signature-wrong-namespace", other, namespace)
         }
-        Flaw::Other => msg!("signature-mismatch", of),
+        SignatureError::Other => msg!("signature-mismatch", of),
     }
 }

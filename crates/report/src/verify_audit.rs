@@ -27,7 +27,7 @@ pub(crate) static AUDIT: Form = Form {
     key_file: FILE,
     format: FORMAT,
     files: &[FILE, COUNTS],
-    sometimes: Some(SLIPS),
+    optional_file: Some(SLIPS),
     signed: true,
 };
 
@@ -97,7 +97,7 @@ pub fn verify_audit(out: &Path, result: Option<&Path>) -> Result<AuditVerificati
                 Ok(rebuilt) => check_audit(stored, record, rebuilt).into(),
                 Err(difference) => failed(difference),
             },
-            CheckKind::Signatures => signatures.as_ref()?.first_wrong().into(),
+            CheckKind::Signatures => signatures.as_ref()?.first_invalid().into(),
             _ => return None,
         })
     })?;
@@ -112,9 +112,9 @@ pub fn verify_audit(out: &Path, result: Option<&Path>) -> Result<AuditVerificati
 fn check_audit(stored: &StoredResult<AuditRecord>, record: &AuditRecord, rebuilt: &Audit) -> Option<Difference> {
     let record_difference = || {
         let json = |record| serde_json::to_value(record).ok();
-        Difference::of_json(FILE, &json(&rebuilt.record)?, &json(record)?)
+        Difference::from_json(FILE, &json(&rebuilt.record)?, &json(record)?)
     };
-    Difference::of_lines(COUNTS, &rebuilt.counts, stored.file(COUNTS)?).or_else(record_difference)
+    Difference::from_lines(COUNTS, &rebuilt.counts, stored.file(COUNTS)?).or_else(record_difference)
 }
 
 /// Loads the result in a folder, or returns a difference if it is not the audited result or does not verify.

@@ -120,7 +120,7 @@ fn check_votes(bytes: Option<&[u8]>, record: &VoteRecord) -> Option<Difference> 
     if record.digests.votes_csv.is_none() || is_secret(record.motion, &record.facts) {
         return Some(file_difference("votes.csv", msg!("expected-no-roll-call"), msg!("noun-file")));
     }
-    if let Some(difference) = cell::misfit("votes.csv", &votes_csv::HEADER, bytes) {
+    if let Some(difference) = cell::find_violation("votes.csv", &votes_csv::HEADER, bytes) {
         return Some(difference);
     }
     match votes_csv::counts(bytes, &record.counts) {
@@ -144,7 +144,7 @@ fn check_certified(record: &VoteRecord) -> Option<Difference> {
     if record.provisional {
         return None;
     }
-    let (blocking, _) = record.findings.of_severity(Severity::Blocking);
+    let (blocking, _) = record.findings.count_severity(Severity::Blocking);
     if blocking > 0 {
         let found = msg!("blocking-error-count", blocking);
         return Some(difference("record.json", "findings.counts", msg!("expected-no-errors"), &found));

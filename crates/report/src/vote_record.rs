@@ -41,7 +41,7 @@ pub(crate) static VOTE: Form = Form {
     key_file: "record.json",
     format: "saylau-vote-record-1",
     files: &["findings.csv", "inputs.sha256", OUTPUTS, "record.json", "rejected.csv", "report.html", "verify.html"],
-    sometimes: Some("votes.csv"),
+    optional_file: Some("votes.csv"),
     signed: false,
 };
 
@@ -116,7 +116,7 @@ pub struct VoteRecord {
     pub digests: VoteDigests,
     /// The SHA-256 digest of the original file, if another release wrote it and the record was upgraded on reading.
     #[serde(skip)]
-    pub renewed_from: Option<String>,
+    pub original_sha256: Option<String>,
 }
 
 impl Stored for VoteRecord {
@@ -125,7 +125,7 @@ impl Stored for VoteRecord {
 
     /// Keeps the stored outcome, but regenerates its explanation with this release.
     fn renewed(&mut self, sha256: String) {
-        self.renewed_from = Some(sha256);
+        self.original_sha256 = Some(sha256);
         if let Ok(recomputed) = decide(self.motion, self.date, &self.facts, &self.counts)
             && recomputed.outcome == self.decision.outcome
         {
@@ -134,14 +134,14 @@ impl Stored for VoteRecord {
     }
 
     /// Validates the program name and title. Deciding the vote validates the counts.
-    fn misfit(&self) -> Option<Difference> {
+    fn find_violation(&self) -> Option<Difference> {
         fit::program(&self.program).or_else(|| fit::names("title", &self.title))
     }
 }
 
 impl Verifiable for VoteRecord {
     fn other_release(&self) -> Option<&str> {
-        self.renewed_from.as_ref().map(|_| self.program.as_str())
+        self.original_sha256.as_ref().map(|_| self.program.as_str())
     }
 
     fn outcome(&self, words: &Words) -> Vec<String> {
@@ -174,7 +174,7 @@ impl VoteRecord {
 
     /// Returns the SHA-256 digest of the record file.
     pub(crate) fn sha256(&self) -> Result<String, Error> {
-        self.renewed_from.clone().map_or_else(|| Ok(digest::sha256(&self.to_bytes()?)), Ok)
+        self.original_sha256.clone().map_or_else(|| Ok(digest::sha256(&self.to_bytes()?)), Ok)
     }
 }
 
@@ -218,7 +218,7 @@ impl VoteDocuments {
         let rejected = rejected_csv::write(vote.set_aside)?;
         let mut sources = vote.sources.to_vec();
         sources.sort();
-        let inputs = digest::list_of(&sources);
+        let inputs = digest::list_sources(&sources);
         let rows_set_aside = vote.set_aside.len() as u64;
         let record = VoteRecord {
             format: VOTE.format.to_owned(),
@@ -239,7 +239,7 @@ impl VoteDocuments {
                 rejected_csv: digest::sha256(&rejected),
                 inputs_sha256: digest::sha256(&inputs),
             },
-            renewed_from: None,
+            original_sha256: None,
         };
         let (bytes, page) = (record.to_bytes()?, html::render_vote(&record)?);
         let mut files = vec![

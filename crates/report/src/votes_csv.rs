@@ -32,7 +32,7 @@ pub(crate) fn write(members: &[CountedMember]) -> Result<Vec<u8>, Error> {
         let file = place.as_ref().map_or_default(|place| place.file.as_str());
         let line = place.as_ref().map_or_default(|place| place.line.to_string());
         let cells =
-            [body.name().into(), cell::defuse(member.as_str()), vote.into(), cell::defuse(file), line.as_str().into()];
+            [body.name().into(), cell::escape(member.as_str()), vote.into(), cell::escape(file), line.as_str().into()];
         writer.write_record(cells.iter().map(|cell| cell.as_bytes())).map_err(render_error("votes.csv"))?;
     }
     writer.into_inner().map_err(render_error("votes.csv"))

@@ -8,7 +8,7 @@ use serde_json::Value;
 use tempfile::TempDir;
 
 use saylau_record::certification::Certification;
-use saylau_record::record::record_at;
+use saylau_record::record::read_record_at;
 use saylau_report::{export, export_at, write};
 use saylau_tally::count::{Account, Count};
 use saylau_tally::finding::{Code, Finding, Severity};
@@ -174,7 +174,7 @@ fn record_id(value: &Value) -> &str {
 fn unit_votes_match_record_and_subunits() {
     for (name, sample) in samples() {
         let exported = Exported::new(&sample);
-        let (report, record) = (exported.report(), record_at(&exported.result()).unwrap());
+        let (report, record) = (exported.report(), read_record_at(&exported.result()).unwrap());
         let units: BTreeMap<&str, &Value> =
             array(&report, "GpUnit").iter().map(|unit| (unit["@id"].as_str().unwrap(), unit)).collect();
         let papers = record.election.contests.iter().zip(&record.sums);
@@ -214,7 +214,7 @@ fn unit_votes_match_record_and_subunits() {
 fn tables_match_record_and_keys_are_valid() {
     for (name, sample) in samples() {
         let exported = Exported::new(&sample);
-        let record = record_at(&exported.result()).unwrap();
+        let record = read_record_at(&exported.result()).unwrap();
         let mut votes: BTreeMap<[String; 3], u64> = BTreeMap::new();
         for row in exported.table("votes.csv") {
             let key = ["contest", "constituency", "option"].map(|column| row[column].clone());

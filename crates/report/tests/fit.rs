@@ -9,7 +9,7 @@ static RECORD: LazyLock<Value> =
     LazyLock::new(|| serde_json::from_str(include_str!("../../../docs/record.schema.json")).unwrap());
 
 /// Validates `value` against `schema` and returns the first violation.
-pub(crate) fn misfit(value: &Value, schema: &Value, root: &Value, at: &str) -> Option<String> {
+pub(crate) fn find_violation(value: &Value, schema: &Value, root: &Value, at: &str) -> Option<String> {
     let rules = schema.as_object().unwrap();
     rules.iter().find_map(|(keyword, rule)| validate_keyword(value, keyword, rule, schema, root, at))
 }
@@ -31,7 +31,7 @@ fn validate_keyword(
                 "record.schema.json" => &*RECORD,
                 unknown => panic!("unsupported schema document {unknown}"),
             };
-            return misfit(value, root.pointer(place).unwrap(), root, at);
+            return find_violation(value, root.pointer(place).unwrap(), root, at);
         }
         "type" => match rule.as_str().unwrap() {
             "object" => value.is_object(),
@@ -57,18 +57,19 @@ fn validate_keyword(
             return missing.filter(|_| value.is_object()).map(|name| format!("{at}: {name} is missing"));
         }
         "oneOf" => {
-            let fitting = rule.as_array().unwrap().iter().filter(|schema| misfit(value, schema, root, at).is_none());
+            let fitting =
+                rule.as_array().unwrap().iter().filter(|schema| find_violation(value, schema, root, at).is_none());
             fitting.count() == 1
         }
         "items" => {
             let elements = value.as_array().into_iter().flatten().enumerate();
             return elements
                 .into_iter()
-                .find_map(|(index, element)| misfit(element, rule, root, &format!("{at}[{index}]")));
+                .find_map(|(index, element)| find_violation(element, rule, root, &format!("{at}[{index}]")));
         }
         "propertyNames" => {
             let names = value.as_object().into_iter().flatten().map(|(name, _)| json!(name));
-            return names.into_iter().find_map(|name| misfit(&name, rule, root, at));
+            return names.into_iter().find_map(|name| find_violation(&name, rule, root, at));
         }
         "additionalProperties" => return validate_properties(value, rule, schema, root, at),
         other => panic!("unsupported keyword {other}"),
@@ -83,7 +84,7 @@ fn validate_properties(value: &Value, others: &Value, schema: &Value, root: &Val
         let named = schema.get("properties").and_then(|properties| properties.get(name));
         match named.unwrap_or(others) {
             Value::Bool(allowed) => (!allowed).then(|| format!("{at} is not allowed")),
-            schema => misfit(member, schema, root, &at),
+            schema => find_violation(member, schema, root, &at),
         }
     })
 }
@@ -101,7 +102,7 @@ fn matches_pattern(text: &str, pattern: &str) -> bool {
         "^[0-9a-f]{64}$" => text.len() == 64 && text.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')),
         "^[0-9]{24,}$" => text.len() >= 24 && digits(text),
         "^[0-9]+/[0-9]+$" => text.split_once('/').is_some_and(|(above, below)| digits(above) && digits(below)),
-        "^[a-z0-9][a-z0-9_-]{0,31}$" => saylau_tally::commission::Member::is_fit(text),
+        "^[a-z0-9][a-z0-9_-]{0,31}$" => saylau_tally::commission::Member::is_valid_id(text),
         "^[a-z0-9@.-]+ [A-Za-z0-9+/]+=*$" => text.split_once(' ').is_some_and(|(kind, key)| {
             let plain = |byte: u8| byte.is_ascii_alphanumeric() || matches!(byte, b'+' | b'/');
             let is_key_type_byte =

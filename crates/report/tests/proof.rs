@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use saylau_record::proof::{At, PartOf, Proof, Refusal, Step, Subject, Wanted, prove};
+use saylau_record::proof::{At, Proof, Refusal, Step, Subject, TreeLevel, Wanted, prove};
 use saylau_report::{Documents, proof_page, render_disproved};
 use saylau_tally::count::ContestCount;
 use saylau_tally::text::Language;
@@ -28,7 +28,7 @@ impl Fixture {
     }
 
     fn check(&self, proof: &Proof) -> Result<(), Refusal> {
-        proof.holds_for_record(self.documents.record(), self.file("record.json")).map(drop)
+        proof.verify_with_record(self.documents.record(), self.file("record.json")).map(drop)
     }
 }
 
@@ -54,7 +54,7 @@ fn station_proofs_round_trip() {
                 assert_eq!(read, proof);
                 fixture.check(&read).unwrap();
                 let root = fixture.documents.record().roots.iter().find(|root| root.contest == count.contest).unwrap();
-                let proved = read.holds_for_root(&root.sha256.to_uppercase()).unwrap();
+                let proved = read.verify_with_root(&root.sha256.to_uppercase()).unwrap();
                 assert_eq!(proved.nation, root.count);
             }
         }
@@ -223,7 +223,7 @@ fn rejection_reasons_are_distinct() {
     let longer = |proof: &mut Value| proof["path"].as_array_mut().unwrap().push(json!([]));
     assert_eq!(with(&longer), Err(Refusal::Levels { expected: 3, found: 4 }));
     let mut restarted = proof.clone();
-    restarted.path.insert(0, Step::Part(PartOf::Nation));
+    restarted.path.insert(0, Step::Part(TreeLevel::Nation));
     assert_eq!(fixture.check(&restarted), Err(Refusal::Order(At::Step(1))));
     let mut unfinished = proof.clone();
     unfinished.path.pop();
@@ -234,7 +234,7 @@ fn rejection_reasons_are_distinct() {
     assert!(matches!(with(&moved), Err(Refusal::Altered { .. })));
     let other = |proof: &mut Value| proof["record_sha256"] = json!("0".repeat(64));
     assert!(matches!(with(&other), Err(Refusal::OtherRecord { .. })));
-    assert!(matches!(proof.holds_for_root(&"0".repeat(64)), Err(Refusal::OtherRoot { .. })));
+    assert!(matches!(proof.verify_with_root(&"0".repeat(64)), Err(Refusal::OtherRoot { .. })));
 }
 
 #[test]
@@ -243,7 +243,7 @@ fn detects_record_that_contradicts_its_root() {
     let proof = fixture.prove(&wanted("lists", "AKM-2")).unwrap();
     let mut record = fixture.documents.record().clone();
     record.sums[0].constituencies.get_mut(&id("nation")).unwrap().votes[0] += 1;
-    let refused = proof.holds_for_record(&record, fixture.file("record.json"));
+    let refused = proof.verify_with_record(&record, fixture.file("record.json"));
     assert!(matches!(refused, Err(Refusal::OtherSum(At::Step(_)))), "{refused:?}");
 }
 

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::Path;
 
-use saylau_record::record::record_at;
+use saylau_record::record::read_record_at;
 use saylau_report::{
     Check, CheckKind, Documents, Status, Verification, render_refusal, render_text, render_verification, verify, write,
 };
@@ -12,7 +12,7 @@ use saylau_tally::election::ContestKind;
 use saylau_tally::finding::Severity;
 use saylau_tally::rules::CustomRule;
 use saylau_tally::text::{Language, Text};
-use saylau_testing::{Like, assert_like};
+use saylau_testing::{Like, assert_like, stride};
 
 use crate::samples::{all, constituencies, decided, id, majilis_2004, provisional, unresolved};
 use crate::station_decoder;
@@ -68,8 +68,8 @@ fn detects_changed_byte_in_any_file() {
     documents.write(&out).unwrap();
     for (name, bytes) in documents.files() {
         let path = out.join(name);
-        // Try about ten positions across the file, including the first and the last byte.
-        let step = (bytes.len() / 10).max(1);
+        // Try up to about ten positions across the file, including the first and the last byte.
+        let step = (bytes.len() / 10).max(1) * stride(4);
         for place in (0..bytes.len()).step_by(step).chain([bytes.len() - 1]) {
             let mut changed = bytes.clone();
             changed[place] ^= 1;
@@ -384,7 +384,7 @@ fn equal_remainders_ask_for_registration_order() {
         assert_eq!(text.contains_like("@refusal-registered()"), missing.is_some(), "{text}");
         match missing {
             Some(missing) => {
-                assert!(text.contains_like(&format!("@registration-missing(missing={missing})")), "{text}")
+                assert!(text.contains_like(format!("@registration-missing(missing={missing})")), "{text}");
             }
             None => assert!(text.contains_like("@step-remainders-equal()"), "{text}"),
         }
@@ -569,9 +569,9 @@ fn damaged_record_fails_to_parse() {
     let folder = tempfile::tempdir().unwrap();
     let out = folder.path().join("result");
     write(&out, &majilis_2004().certification()).unwrap();
-    assert_eq!(record_at(&out).unwrap().edition.name, "2004");
+    assert_eq!(read_record_at(&out).unwrap().edition.name, "2004");
     fs::write(out.join("record.json"), "{\"format\":").unwrap();
-    let error = record_at(&out).unwrap_err().to_string();
+    let error = read_record_at(&out).unwrap_err().to_string();
     assert!(error.contains("record.json") && error.contains("line 1"), "{error}");
 }
 

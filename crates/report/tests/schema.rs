@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::fit::misfit;
+use crate::fit::find_violation;
 use saylau_report::Documents;
 
 const SCHEMA: &str = include_str!("../../../docs/record.schema.json");
@@ -19,7 +19,7 @@ fn records() -> Vec<(&'static str, Value)> {
 fn every_record_matches_schema() {
     let schema: Value = serde_json::from_str(SCHEMA).unwrap();
     for (name, record) in records() {
-        assert_eq!(misfit(&record, &schema, &schema, name), None);
+        assert_eq!(find_violation(&record, &schema, &schema, name), None);
     }
 }
 
@@ -42,12 +42,12 @@ fn schema_rejects_missing_unknown_and_invalid_fields() {
             Value::Array(elements) => elements[name.parse::<usize>().unwrap()] = value,
             object => object[name] = value,
         }
-        assert!(misfit(&other, &schema, &schema, "record").is_some(), "{place}");
+        assert!(find_violation(&other, &schema, &schema, "record").is_some(), "{place}");
     }
     for member in schema["required"].as_array().unwrap().iter().map(|member| member.as_str().unwrap()) {
         let mut other = record.clone();
         other.as_object_mut().unwrap().remove(member);
-        assert!(misfit(&other, &schema, &schema, "record").is_some(), "without {member}");
+        assert!(find_violation(&other, &schema, &schema, "record").is_some(), "without {member}");
     }
 }
 

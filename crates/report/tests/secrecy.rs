@@ -94,7 +94,7 @@ fn merging_small_stations_preserves_sums() {
         assert_eq!(proof.is_ok(), !station.contains('+'));
         if let Ok(proof) = proof {
             let proof = Proof::read(&proof.to_bytes().unwrap()).unwrap();
-            proof.holds_for_record(documents.record(), record).unwrap();
+            proof.verify_with_record(documents.record(), record).unwrap();
         }
     }
 }
@@ -154,7 +154,7 @@ fn detects_altered_merge_metadata() {
         },
     ] {
         write(&out, &sample.certification()).unwrap();
-        let mut record = saylau_record::record::record_at(&out).unwrap();
+        let mut record = saylau_record::record::read_record_at(&out).unwrap();
         change(&mut record);
         std::fs::write(out.join("record.json"), record.to_bytes().unwrap()).unwrap();
         let verification = verify(&out, None).unwrap();
@@ -163,7 +163,7 @@ fn detects_altered_merge_metadata() {
     }
     // Renaming a station changes no sum, but does change the root.
     write(&out, &sample.certification()).unwrap();
-    let mut record = saylau_record::record::record_at(&out).unwrap();
+    let mut record = saylau_record::record::read_record_at(&out).unwrap();
     record.secrecy.merged[0].stations[0] = id("AKM-9");
     std::fs::write(out.join("record.json"), record.to_bytes().unwrap()).unwrap();
     let verification = verify(&out, None).unwrap();

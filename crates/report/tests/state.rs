@@ -46,13 +46,10 @@ fn partial_count_shows_leader_but_no_seats() {
     let record = documents.record();
     let counted = u64::try_from(partial_count(0).counts[0].stations.len()).unwrap();
     let progress = Progress { counted, stations: Some(counted + 2) };
-    assert_eq!(State::of(record, None), State::Counting(progress));
+    assert_eq!(State::new(record, None), State::Counting(progress));
     let text = render_text(record, Language::English, true);
     assert!(
-        text.lines()
-            .nth(1)
-            .unwrap()
-            .ends_like(&format!("@state-counting(counted={counted}, stations={})", counted + 2)),
+        text.lines().nth(1).unwrap().ends_like(format!("@state-counting(counted={counted}, stations={})", counted + 2)),
         "{text}"
     );
     assert!(text.contains_like("@headline-leading(option=Otan)") && text.contains("2,883,706"), "{text}");
@@ -120,7 +117,7 @@ fn omitted_station_appears_with_headline() {
         let page = std::str::from_utf8(documents.file("report.html").unwrap()).unwrap();
         let (head, _) = page.split_once("<nav class=\"contents\"").unwrap();
         for shown in [text.as_str(), head] {
-            assert!(shown.contains_like(&format!("@decided-without(list={expected_text})")), "{shown}");
+            assert!(shown.contains_like(format!("@decided-without(list={expected_text})")), "{shown}");
             assert_eq!(shown.contains_like("@decided-could-turn()"), could_turn, "{shown}");
         }
         assert!(!text.contains_like("@expected-all-in()") && !page.contains_like("@expected-all-in()"), "{text}");
@@ -137,7 +134,7 @@ fn certification_needs_majority_of_members() {
         let files = commission.members.iter().take(signed);
         let files = files.map(|member| (format!("{}.sig", member.id), Standing::Counts(member.id.clone()))).collect();
         let signatures = Signatures { commission: Some(commission.clone()), files, ..Signatures::default() };
-        let state = State::of(documents.record(), Some(&signatures));
+        let state = State::new(documents.record(), Some(&signatures));
         assert_eq!(matches!(state, State::Certified { .. }), 2 * signed > members, "{signed} of {members}");
     }
 }
@@ -145,7 +142,7 @@ fn certification_needs_majority_of_members() {
 #[test]
 fn open_question_or_finding_leaves_result_open() {
     for sample in [provisional(), unresolved()] {
-        assert_eq!(State::of(documents(&sample).record(), None), State::Open);
+        assert_eq!(State::new(documents(&sample).record(), None), State::Open);
     }
 }
 

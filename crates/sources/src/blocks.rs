@@ -3,7 +3,7 @@
 use std::io::{self, Read};
 
 use crate::cells::row_endings;
-use crate::opening::{MOST_TEXT, row_too_long};
+use crate::opening::{MAX_TEXT_BYTES, row_too_long};
 use crate::sheet::BYTE_ORDER_MARK;
 
 /// A reader of blocks of whole rows.
@@ -40,7 +40,7 @@ impl<R: Read> Blocks<R> {
                 self.rest.extend(block.drain(end..));
                 return Ok(());
             }
-            if block.len() as u64 >= MOST_TEXT {
+            if block.len() as u64 >= MAX_TEXT_BYTES {
                 return Err(row_too_long());
             }
         }

@@ -11,7 +11,7 @@ use quick_xml::events::Event;
 use saylau_i18n::message::{Message, msg};
 
 use crate::column_name;
-use crate::error::{Error, ErrorKind, Spot};
+use crate::error::{Error, ErrorKind, Location};
 use crate::folder::Bytes;
 use crate::reshaped::Reshaped;
 use crate::sheet::{RowPlace, line_ends};
@@ -48,7 +48,7 @@ pub fn elements(bytes: &Bytes, each: &str) -> Result<Reshaped, Error> {
         let wrong = |message: Message| {
             let line =
                 1 + usize::try_from(line_ends(&bytes.content[..start.min(bytes.content.len())])).unwrap_or_default();
-            Error::new(ErrorKind::Syntax, bytes.path.as_str(), message).spot(Spot { line, ..Spot::default() })
+            Error::new(ErrorKind::Syntax, bytes.path.as_str(), message).spot(Location { line, ..Location::default() })
         };
         let event = xml.read_event_into(&mut buffer).map_err(|error| wrong(Message::same(error.to_string())))?;
         let depth = open.len();

@@ -23,7 +23,7 @@ struct Inner {
     file: String,
     /// The folder to display in front of the file. Empty for the working directory.
     folder: PathBuf,
-    spot: Option<Spot>,
+    spot: Option<Location>,
     message: Message,
     label: Message,
     help: Option<Message>,
@@ -142,7 +142,7 @@ impl ErrorKind {
 
 /// A location in a text file, with its source line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Spot {
+pub struct Location {
     /// The 1-based line number.
     pub line: usize,
     /// The text of the line, without its line ending.
@@ -153,7 +153,7 @@ pub struct Spot {
     pub cell: Option<String>,
 }
 
-impl Spot {
+impl Location {
     /// Locates a byte range in a text. A multi-line range is cut at the end of its first line.
     pub fn in_text(text: &str, span: Range<usize>) -> Self {
         let start = text.floor_char_boundary(span.start);
@@ -214,7 +214,7 @@ impl Error {
 
     /// Sets the location.
     #[must_use]
-    pub fn spot(mut self, spot: Spot) -> Self {
+    pub fn spot(mut self, spot: Location) -> Self {
         self.0.spot = Some(spot);
         self
     }
@@ -272,7 +272,7 @@ impl Error {
 
     /// Returns the 1-based column in characters, if any.
     pub fn column(&self) -> Option<usize> {
-        self.0.spot.as_ref().map(Spot::column)
+        self.0.spot.as_ref().map(Location::column)
     }
 
     /// Returns the source line, if any.
@@ -366,14 +366,14 @@ mod tests {
 
     #[test]
     fn column_counts_characters() {
-        let spot = Spot::in_text("бір\nекі,4l2\n", 14..17);
+        let spot = Location::in_text("бір\nекі,4l2\n", 14..17);
         assert_eq!((spot.line, spot.text.as_str(), spot.column()), (2, "екі,4l2", 5));
         assert_eq!(&spot.text[spot.span.clone()], "4l2");
     }
 
     #[test]
     fn span_is_clamped_to_text() {
-        let spot = Spot::in_text("a", 5..9);
+        let spot = Location::in_text("a", 5..9);
         assert_eq!((spot.line, spot.span.clone(), spot.column()), (1, 1..1, 2));
     }
 }

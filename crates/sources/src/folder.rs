@@ -10,13 +10,13 @@ use std::path::{Component, Path, PathBuf};
 use base16ct::lower::encode_string as hexadecimal;
 use saylau_i18n::message::msg;
 use saylau_tally::finding::ReadAs;
-use saylau_tally::text::is_of_file_manager;
+use saylau_tally::text::is_file_manager_name;
 use sha2::{Digest, Sha256};
 
 use crate::error::{Error, ErrorKind};
 use crate::input::{Entry, InputPath, Store};
 use crate::nearest::did_you_mean;
-use crate::opening::{self, MOST_TEXT, OpenSettings, Opened};
+use crate::opening::{self, MAX_TEXT_BYTES, OpenSettings, Opened};
 
 /// A file's text, path and digest.
 #[derive(Clone, Default)]
@@ -91,7 +91,7 @@ impl Folder {
 
     /// Reads the raw bytes of a file, by its name relative to the folder.
     pub fn read(&self, name: &str) -> Result<Bytes, Error> {
-        read_up_to(&self.input(name)?, name, MOST_TEXT)
+        read_up_to(&self.input(name)?, name, MAX_TEXT_BYTES)
     }
 
     /// Reads a file as text, decompressing and decoding it as needed.
@@ -177,7 +177,7 @@ impl Folder {
         if self.named.contains_key(pattern) {
             return Ok(vec![pattern.to_owned()]);
         }
-        let named: Vec<String> = self.named.keys().filter(|name| is_meant(pattern, name)).cloned().collect();
+        let named: Vec<String> = self.named.keys().filter(|name| matches_pattern(pattern, name)).cloned().collect();
         if !named.is_empty() {
             return Ok(named);
         }
@@ -224,7 +224,7 @@ impl Folder {
         };
         for (name, kind) in entries {
             let text = name.to_string_lossy();
-            let hidden = (text.starts_with('.') && !part.starts_with('.')) || is_of_file_manager(&text);
+            let hidden = (text.starts_with('.') && !part.starts_with('.')) || is_file_manager_name(&text);
             if hidden || !(any_folders || matches(part, &text)) {
                 continue;
             }
@@ -273,7 +273,7 @@ fn read_up_to(path: &InputPath, name: &str, most: u64) -> Result<Bytes, Error> {
 }
 
 /// Returns whether [`Folder::matching`] would find a file for a pattern.
-pub fn is_meant(pattern: &str, file: &str) -> bool {
+pub fn matches_pattern(pattern: &str, file: &str) -> bool {
     fn fits(pattern: &[&str], file: &[&str]) -> bool {
         match (pattern, file) {
             ([], []) => true,
@@ -366,8 +366,9 @@ mod tests {
         assert_eq!(found("**/y/**/*.csv").unwrap(), ["x/y/c.csv"]);
         assert_eq!(found("*.csv").unwrap(), ["a.csv"]);
         for pattern in ["**/*.csv", "x", "./x//y/", "x/**", "x/*/c.csv", "**/y/**/*.csv", "*.csv", "a.csv"] {
-            let meant =
-                ["a.csv", "x/b.csv", "x/y/c.csv", "x/y/d.txt"].into_iter().filter(|file| is_meant(pattern, file));
+            let meant = ["a.csv", "x/b.csv", "x/y/c.csv", "x/y/d.txt"]
+                .into_iter()
+                .filter(|file| matches_pattern(pattern, file));
             assert_eq!(meant.collect::<Vec<_>>(), found(pattern).unwrap(), "{pattern}");
         }
         for nothing in ["*/none.csv", "none/*.csv", "z", "a.csv/*", "none.csv"] {

@@ -15,7 +15,7 @@ use toml::Spanned;
 
 use crate::cells::{cell_place, cell_span};
 use crate::column_name::{ColumnName, FileCell};
-use crate::error::{Error, ErrorKind, Spot};
+use crate::error::{Error, ErrorKind, Location};
 use crate::folder::Bytes;
 use crate::header_elsewhere;
 use crate::nearest::did_you_mean;
@@ -612,7 +612,7 @@ impl<'a> Sheet<'a> {
     }
 
     /// Returns the location of a header cell, for an error.
-    pub fn header_spot(&self, column: usize) -> Spot {
+    pub fn header_spot(&self, column: usize) -> Location {
         self.spot(self.header_at, Some(column))
     }
 
@@ -643,7 +643,7 @@ impl<'a> Sheet<'a> {
     }
 
     /// Returns the location of the header row, for an error about a missing column.
-    pub fn header_row_spot(&self) -> Spot {
+    pub fn header_row_spot(&self) -> Location {
         self.spot(self.header_at, None)
     }
 
@@ -653,14 +653,14 @@ impl<'a> Sheet<'a> {
     }
 
     /// Returns the location of a cell or row, for an error.
-    pub fn spot(&self, row: RowPlace, column: Option<usize>) -> Spot {
+    pub fn spot(&self, row: RowPlace, column: Option<usize>) -> Location {
         let raw = &self.content[row.start..row.end];
         let cell = column.and_then(|column| cell_span(raw, self.shape.delimiter, column));
         let span = cell.unwrap_or(0..raw.len());
         let text = String::from_utf8_lossy(raw);
         let before = String::from_utf8_lossy(&raw[..span.start]).len();
         let inside = String::from_utf8_lossy(&raw[span]).len();
-        let mut spot = Spot::in_text(&text, before..before + inside);
+        let mut spot = Location::in_text(&text, before..before + inside);
         spot.line += usize::try_from(row.line).unwrap_or(usize::MAX).saturating_sub(1);
         spot.cell = self.cell_name(row, column);
         spot
@@ -708,7 +708,7 @@ fn strip_bom(bytes: &Bytes) -> Result<&[u8], Error> {
     let content = bytes.content.as_slice();
     if content.starts_with(b"\xff\xfe") || content.starts_with(b"\xfe\xff") {
         return Err(Error::new(ErrorKind::NotUtf8, bytes.path.as_str(), msg!("file-is-utf16"))
-            .spot(Spot { line: 1, ..Spot::default() })
+            .spot(Location { line: 1, ..Location::default() })
             .help(msg!("hint-save-utf8-csv")));
     }
     Ok(content.strip_prefix(BYTE_ORDER_MARK).unwrap_or(content))

@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 
-use crate::error::{Error, ErrorKind, Spot};
+use crate::error::{Error, ErrorKind, Location};
 use crate::nearest::did_you_mean;
 use saylau_i18n::message::{Message, msg};
 
@@ -51,7 +51,7 @@ pub(crate) fn explain(name: &str, text: &str, error: &toml::de::Error) -> Error 
         .or_else(|| unclosed(&reported));
     let Explained { message, help, at } =
         known.unwrap_or_else(|| Explained { message: Message::decode(&reported), help: None, at: None });
-    let error = Error::new(ErrorKind::Syntax, name, message).spot(Spot::in_text(text, at.unwrap_or(span)));
+    let error = Error::new(ErrorKind::Syntax, name, message).spot(Location::in_text(text, at.unwrap_or(span)));
     match help {
         Some(help) => error.help(help),
         None => error,

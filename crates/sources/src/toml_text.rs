@@ -8,7 +8,7 @@ use serde::de::{DeserializeOwned, IntoDeserializer};
 use toml::Spanned;
 use toml::de::{DeArray, DeTable, DeValue};
 
-use crate::error::{Error, ErrorKind, Spot};
+use crate::error::{Error, ErrorKind, Location};
 use crate::nearest::did_you_mean;
 use crate::toml_error;
 
@@ -28,7 +28,7 @@ impl TomlText {
             Err(error) => {
                 let valid = String::from_utf8_lossy(&content[..error.valid_up_to()]);
                 Err(Error::new(ErrorKind::NotUtf8, name, msg!("file-not-utf8"))
-                    .spot(Spot::in_text(&valid, valid.len()..valid.len()))
+                    .spot(Location::in_text(&valid, valid.len()..valid.len()))
                     .help(msg!("hint-save-utf8")))
             }
         }
@@ -67,8 +67,8 @@ impl TomlText {
     }
 
     /// Returns the location of a span, for an error that is built elsewhere.
-    pub fn spot(&self, span: Range<usize>) -> Spot {
-        Spot::in_text(&self.text, span)
+    pub fn spot(&self, span: Range<usize>) -> Location {
+        Location::in_text(&self.text, span)
     }
 
     /// Looks up a value by name, or returns an error that suggests the nearest name.

@@ -40,6 +40,7 @@ pub fn check_column_limits(name: &str, columns: usize, headers: usize) -> Result
 
 #[cfg(test)]
 mod tests {
+
     use saylau_testing::Like;
 
     use super::*;

@@ -36,7 +36,7 @@ pub struct Announced {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Member {
-    /// A short name used in files and by OpenSSH. See [`Member::is_fit`].
+    /// A short name used in files and by OpenSSH. See [`Member::is_valid_id`].
     pub id: Id,
     /// The member's name.
     pub name: Text,
@@ -81,7 +81,7 @@ impl Member {
     ///
     /// A valid identifier has 1 to 32 characters from `a-z`, `0-9`, `-` and `_`, and starts with a letter or digit.
     /// This makes it usable as a file name on every platform and as an OpenSSH signer name.
-    pub fn is_fit(id: &str) -> bool {
+    pub fn is_valid_id(id: &str) -> bool {
         let is_alphanumeric = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit();
         (1..=32).contains(&id.len())
             && id.bytes().all(|byte| is_alphanumeric(byte) || matches!(byte, b'-' | b'_'))
@@ -115,10 +115,10 @@ mod tests {
 
     #[test]
     fn validates_member_ids() {
-        assert!(Member::is_fit("chair") && Member::is_fit("7") && Member::is_fit("a_b-2"));
+        assert!(Member::is_valid_id("chair") && Member::is_valid_id("7") && Member::is_valid_id("a_b-2"));
         let long = "a".repeat(33);
         for id in ["", "-a", "_a", ".a", "a.b", "a b", "Chair", "төраға", "a/b", "a,b", "a*", &long] {
-            assert!(!Member::is_fit(id), "{id}");
+            assert!(!Member::is_valid_id(id), "{id}");
         }
     }
 }

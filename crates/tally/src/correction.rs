@@ -93,7 +93,7 @@ pub struct Misfit {
 impl Correction {
     /// Returns `true` if both corrections belong to the same batch: they have the same author, date and reason, and
     /// apply to the same station and contest.
-    pub fn is_of_one_act_with(&self, other: &Self) -> bool {
+    pub fn is_same_batch(&self, other: &Self) -> bool {
         (self.date, &self.author, &self.reason) == (other.date, &other.author, &other.reason)
             && (&self.contest, &self.constituency, &self.station)
                 == (&other.contest, &other.constituency, &other.station)
@@ -284,8 +284,12 @@ mod tests {
             modified(|correction| correction.constituency = id("other")),
             modified(|correction| correction.region = Some(id("z"))),
         ];
-        for misfit in invalid {
-            assert_eq!(misfit.apply(&election(), &mut sums(10, None)), Err(Misfit { line: 2 }), "{misfit:?}");
+        for find_violation in invalid {
+            assert_eq!(
+                find_violation.apply(&election(), &mut sums(10, None)),
+                Err(Misfit { line: 2 }),
+                "{find_violation:?}"
+            );
         }
         let duplicate = correction(Corrected::Account(Account::Invalid), None, Some(3));
         assert!(

@@ -97,7 +97,7 @@ pub fn visible(text: &str) -> Cow<'_, str> {
 }
 
 /// Returns `true` if `name` is a hidden file that the file manager of macOS or Windows creates.
-pub fn is_of_file_manager(name: &str) -> bool {
+pub fn is_file_manager_name(name: &str) -> bool {
     name.starts_with("._")
         || [".DS_Store", "Thumbs.db", "desktop.ini"].iter().any(|known| name.eq_ignore_ascii_case(known))
 }

@@ -73,7 +73,7 @@ fn correction() -> Correction {
 fn batch_shares_date_author_reason_and_station() {
     let original = correction();
     let figure = Corrected::Option(id("b"));
-    assert!(original.is_of_one_act_with(&Correction { line: 3, figure, old: None, new: Some(7), ..original.clone() }));
+    assert!(original.is_same_batch(&Correction { line: 3, figure, old: None, new: Some(7), ..original.clone() }));
     let others = [
         Correction { date: date(2004, 9, 22), ..original.clone() },
         Correction { author: "court".to_owned(), ..original.clone() },
@@ -84,7 +84,7 @@ fn batch_shares_date_author_reason_and_station() {
         Correction { date: date(2004, 9, 22), station: id("2"), ..original.clone() },
     ];
     for other in others {
-        assert!(!original.is_of_one_act_with(&other), "{other:?}");
+        assert!(!original.is_same_batch(&other), "{other:?}");
     }
 }
 
@@ -183,5 +183,5 @@ fn retracting_last_figure_must_clear_sum() {
         correction.apply(&election, &mut sums).map(|()| sums[0].constituencies[&Id::nation()].account(Account::InBoxes))
     };
     assert_eq!(retract(5), Ok(None));
-    assert_eq!(retract(3).map_err(|misfit| misfit.line), Err(2));
+    assert_eq!(retract(3).map_err(|find_violation| find_violation.line), Err(2));
 }

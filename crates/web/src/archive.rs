@@ -3,7 +3,7 @@
 use std::io::{self, BufReader, BufWriter, Read, Write};
 
 use saylau_sources::input::InputPath;
-use saylau_sources::opening::MOST_TEXT;
+use saylau_sources::opening::MAX_TEXT_BYTES;
 use zip::write::SimpleFileOptions;
 use zip::{CompressionMethod, ZipArchive, ZipWriter};
 
@@ -58,7 +58,7 @@ pub(crate) fn unpack(host: &dyn Host, path: &InputPath) -> io::Result<()> {
     if !names.iter().any(|(_, name)| name.rsplit('/').next().is_some_and(|last| FOLDER_MARKERS.contains(&last))) {
         return Ok(());
     }
-    let mut remaining = path.length().unwrap_or(0).saturating_mul(MAX_COMPRESSION_RATIO).max(MOST_TEXT);
+    let mut remaining = path.length().unwrap_or(0).saturating_mul(MAX_COMPRESSION_RATIO).max(MAX_TEXT_BYTES);
     for (index, name) in names {
         let mut file = BufReader::with_capacity(BUFFER_BYTES, archive.by_index(index)?.take(remaining + 1));
         remaining = remaining.checked_sub(io::copy(&mut file, &mut Sink(host))?).ok_or(io::ErrorKind::FileTooLarge)?;

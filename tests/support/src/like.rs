@@ -8,6 +8,8 @@ pub trait Like {
     fn after_like(&self, pattern: impl AsRef<str>) -> Option<&str>;
     /// Returns `true` if a part of the text matches `pattern`.
     fn contains_like(&self, pattern: impl AsRef<str>) -> bool;
+    /// Returns the number of matches of `pattern` that do not overlap.
+    fn count_like(&self, pattern: impl AsRef<str>) -> usize;
     /// Returns `true` if the start of the text matches `pattern`.
     fn starts_like(&self, pattern: impl AsRef<str>) -> bool;
     /// Returns `true` if the end of the text matches `pattern`.
@@ -24,6 +26,14 @@ impl Like for str {
 
     fn contains_like(&self, pattern: impl AsRef<str>) -> bool {
         self.after_like(pattern).is_some()
+    }
+
+    fn count_like(&self, pattern: impl AsRef<str>) -> usize {
+        let (mut count, mut rest) = (0, self);
+        while let Some(after) = rest.after_like(&pattern).filter(|after| after.len() < rest.len()) {
+            (count, rest) = (count + 1, after);
+        }
+        count
     }
 
     fn starts_like(&self, pattern: impl AsRef<str>) -> bool {
@@ -96,6 +106,7 @@ mod tests {
     #[test]
     fn returns_text_after_first_match() {
         assert_eq!("A and B, C and B.".after_like("@list-and(last=B)"), Some(", C and B."));
+        assert_eq!("A and B, C and B.".count_like("@list-and(last=B)"), 2);
     }
 
     #[test]

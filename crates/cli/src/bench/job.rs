@@ -66,7 +66,7 @@ impl Job {
         let is_election = self.files.iter().any(|path| path.join("election.toml").exists());
         // The scratch folder holds the copies that are read below. It is created next to the input, on the disk that
         // `certify` would write to.
-        let scratch = Staging::of(&self.files[0]).or_else(|_| super::temp_folder())?;
+        let scratch = Staging::new(&self.files[0]).or_else(|_| super::temp_folder())?;
         let mut round = if is_election || self.election_args.rule_args.has_kind_or_rule() {
             let mut stages = self.stages.take().unwrap_or_default();
             let round = self.certify(&scratch.join("result"), record)?;

@@ -2,7 +2,7 @@
 
 use std::path::Path;
 
-use saylau_record::record::{Record, record_at};
+use saylau_record::record::{Record, read_record_at};
 use saylau_record::result_file::result_file;
 use saylau_record::{digest, replaced, results_csv};
 use saylau_tally::count::ContestCount;
@@ -19,7 +19,7 @@ pub(super) fn table(folder: &Path, toml: &str, night: &ElectionNight) -> Option<
         return file.remove("earlier")?.try_into().ok();
     }
     let out = folder.join(format!("result-{}", night.records().len()));
-    let record = record_at(&out).ok().filter(|record| record.sha256().is_ok_and(|sha256| sha256 == replaces));
+    let record = read_record_at(&out).ok().filter(|record| record.sha256().is_ok_and(|sha256| sha256 == replaces));
     let definition = night.definition()?;
     let rows = record.as_ref().and_then(|record| published_rows(&out, record)).unwrap_or_default();
     let confirmed = night.corrections().iter().filter(|proposal| proposal.is_confirmed());

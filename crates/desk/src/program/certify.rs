@@ -122,7 +122,7 @@ impl Desk {
         let commission =
             announced_commission("election.toml", &toml).ok().flatten().map(|announced| announced.commission);
         let files = SignatureFiles::read(&out).unwrap_or_default();
-        let signatures = Signatures::of(&files, &record, commission.as_ref());
+        let signatures = Signatures::new(&files, &record, commission.as_ref());
         let signed: Vec<&Id> = signatures.signed().into_iter().map(|member| &member.id).collect();
         let members = commission.iter().flat_map(|commission| &commission.members);
         let members = members

@@ -4,7 +4,7 @@ use std::fs;
 
 use saylau_i18n::message::msg;
 use saylau_record::error::Error as RecordError;
-use saylau_record::private_key::{PrivateKey, Unusable};
+use saylau_record::private_key::{PrivateKey, PrivateKeyError};
 use saylau_record::result_file::result_file;
 use saylau_record::sshsig::{self, RECORD};
 use saylau_report::{SignWith, ToSign};
@@ -18,7 +18,7 @@ impl Desk {
         self.night.check_signable()?;
         let out = self.last_result_folder();
         let to_sign = ToSign::read(&out)?;
-        to_sign.is_what_was_looked_at(digest).map_err(|_| Error::FiguresChanged)?;
+        to_sign.check_digest(digest).map_err(|_| Error::FiguresChanged)?;
         // Browsers submit line breaks as CRLF.
         let file = file.replace("\r\n", "\n").into_bytes();
         let signature = match PrivateKey::read(&file) {
@@ -26,7 +26,7 @@ impl Desk {
                 let record = result_file(&out.join(to_sign.file()))?;
                 sshsig::sign(&key, RECORD, &record).ok_or(Error::InvalidKey)?
             }
-            Err(Unusable::Passphrase | Unusable::Token) => return Err(Error::LockedKey.into()),
+            Err(PrivateKeyError::Passphrase | PrivateKeyError::Token) => return Err(Error::LockedKey.into()),
             Err(_) if file.starts_with(b"-----BEGIN SSH SIGNATURE-----") => file,
             Err(_) => return Err(Error::InvalidKey.into()),
         };

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use saylau_i18n::tr;
 use saylau_record::digest::sha256;
-use saylau_record::record::{ALWAYS_LISTED, Record, record_at};
+use saylau_record::record::{ALWAYS_LISTED, Record, read_record_at};
 use saylau_report::races;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::finding::{Code, Finding, Severity};
@@ -89,7 +89,7 @@ impl Desk {
             record.results.iter().flat_map(|result| &result.determinations).map(|one| one.outcome.clone()).collect()
         };
         let is_same = |result: Record| result.sums == record.sums && outcomes(&result) == outcomes(record);
-        self.night.is_certified() && record_at(&self.last_result_folder()).is_ok_and(is_same)
+        self.night.is_certified() && read_record_at(&self.last_result_folder()).is_ok_and(is_same)
     }
 
     /// Returns the warnings, except for findings that the Close page already shows with a form.

@@ -358,6 +358,7 @@ fn add<E>(db: &Connection, entry: &Entry<E>, body: &str, digest: &str) -> Result
 
 #[cfg(test)]
 mod tests {
+
     use saylau_testing::Like;
 
     use super::*;

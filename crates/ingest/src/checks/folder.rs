@@ -7,7 +7,7 @@ use saylau_manifest::manifest::ElectionFormat;
 use saylau_manifest::{ElectionFile, Layout, Purpose, SourceSettings};
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::Error;
-use saylau_sources::folder::is_meant;
+use saylau_sources::folder::matches_pattern;
 use saylau_sources::input::InputPath;
 use saylau_sources::row_rules::CellMatcher;
 use saylau_tally::election::ContestKind;
@@ -47,8 +47,10 @@ pub fn check_folder(
     let paths: BTreeSet<&str> = loaded.sources.iter().map(|source| source.path.as_str()).collect();
     let patterns: Vec<_> = by_name.iter().filter(|(name, _)| !paths.contains(**name)).collect();
     for read in loaded.sources.iter().filter(|read| !read.mappings.is_empty()) {
-        let matching =
-            patterns.iter().filter(|(pattern, _)| is_meant(pattern, &read.path)).flat_map(|(_, sources)| *sources);
+        let matching = patterns
+            .iter()
+            .filter(|(pattern, _)| matches_pattern(pattern, &read.path))
+            .flat_map(|(_, sources)| *sources);
         let sources: Vec<&SourceSettings> = by_name
             .get(read.path.as_str())
             .into_iter()
@@ -106,7 +108,7 @@ fn check_empty_cells(loaded: &Loaded, sources: &[&SourceSettings], asker: &mut A
         let (Some(place), Some(Value::Option(name))) = (&finding.place, finding.values.get("option")) else { continue };
         let is_undeclared = |source: &&SourceSettings| {
             source.layout.free_form().is_some_and(|description| !description.empty_is_zero)
-                && source.files.iter().any(|pattern| is_meant(pattern.get_ref(), &place.file))
+                && source.files.iter().any(|pattern| matches_pattern(pattern.get_ref(), &place.file))
         };
         if sources.iter().any(is_undeclared) {
             let text = msg!("ask-empty-votes", name = name.as_str());

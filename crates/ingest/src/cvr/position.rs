@@ -5,7 +5,7 @@
 
 use std::io::{self, BufRead, BufReader, Read};
 
-use saylau_sources::error::Spot;
+use saylau_sources::error::Location;
 use saylau_sources::sheet::BYTE_ORDER_MARK;
 
 /// The most bytes of the current line that are kept for error messages.
@@ -91,11 +91,11 @@ impl<R: Read> TrackingReader<R> {
     }
 
     /// An error location that points at the last character read, with the text of its line.
-    pub(crate) fn spot(&self) -> Spot {
+    pub(crate) fn spot(&self) -> Location {
         let text = String::from_utf8_lossy(&self.state.line).into_owned();
         let end = text.len();
         let start = text.char_indices().next_back().map_or(0, |(at, _)| at);
-        let mut spot = Spot::in_text(&text, start..end);
+        let mut spot = Location::in_text(&text, start..end);
         spot.line = usize::try_from(self.state.at.line.max(1)).unwrap_or(usize::MAX);
         spot
     }

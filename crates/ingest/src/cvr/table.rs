@@ -16,7 +16,7 @@ use super::{SAMPLE_BYTES, System, clear_ballot, ess, lists, mark_rows, ranks};
 use saylau_i18n::message::msg;
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::Bytes;
-use saylau_sources::opening::{MOST_TEXT, OpenSettings, read_whole};
+use saylau_sources::opening::{MAX_TEXT_BYTES, OpenSettings, read_whole};
 use saylau_sources::reason::Reason;
 use saylau_sources::row_rules::Cells;
 use saylau_sources::sheet::{Row, Shape, Sheet, text};
@@ -116,7 +116,7 @@ pub(crate) fn concatenate(parts: &mut Parts, wanted: &OpenSettings) -> Result<Op
     let mut batches: Vec<(usize, Range<usize>)> = Vec::new();
     for part in 0..parts.len() {
         let name = parts.name(part).to_owned();
-        let left = wanted.max_bytes.unwrap_or(MOST_TEXT).saturating_sub(all.len() as u64);
+        let left = wanted.max_bytes.unwrap_or(MAX_TEXT_BYTES).saturating_sub(all.len() as u64);
         let left = OpenSettings { max_bytes: Some(left), ..OpenSettings::default() };
         let text = parts.parse(part, |reader| Ok(read_whole(&name, reader, &left)?))?;
         let head = &text[..SAMPLE_BYTES.min(text.len())];

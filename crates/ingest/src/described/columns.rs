@@ -97,12 +97,8 @@ pub(super) fn first_column(sheet: &Sheet, name: &Spanned<ColumnName>, file: &Ele
 }
 
 /// Resolves all columns of a description against a sheet's header, and builds the mapping that the result reports.
-pub(super) fn columns(
-    context: &Context,
-    sheet: &Sheet,
-    texts: &mut Interner,
-) -> Result<(DescribedColumns, Mapping), Error> {
-    let Context { file, settings, source, description } = *context;
+pub(super) fn columns(cx: &Context, sheet: &Sheet, texts: &mut Interner) -> Result<(DescribedColumns, Mapping), Error> {
+    let Context { file, settings, source, description } = *cx;
     let resolve_all = |names: &[Spanned<ColumnName>]| {
         names.iter().map(|name| first_column(sheet, name, file)).collect::<Result<Vec<_>, _>>()
     };
@@ -120,7 +116,7 @@ pub(super) fn columns(
     let station = [resolve_all(&source.station)?, resolve_all(&source.station_else)?].concat();
     let place = PlaceColumns { contest, station, region, constituency, version };
     let parts = resolve_all(&description.parts)?;
-    let groups = resolve_groups(context, sheet)?;
+    let groups = resolve_groups(cx, sheet)?;
     let rules = |rules: &[Rule]| {
         let rule = |(name, texts): &Rule| Ok((first_column(sheet, name, file)?, texts.clone()));
         rules.iter().map(rule).collect::<Result<Vec<_>, Error>>()
@@ -141,7 +137,7 @@ pub(super) fn columns(
         keep: rules(&description.keep)?,
         drop: rules(&description.drop)?,
         total: rules(&description.total)?,
-        not_votes: indices(&select_all(context, sheet, &source.not_votes)?),
+        not_votes: indices(&select_all(cx, sheet, &source.not_votes)?),
         place,
         parts,
         groups,
@@ -152,7 +148,7 @@ pub(super) fn columns(
         empty_is_zero: description.empty_is_zero,
         allows_empty_choice: description.choices.contains_key(""),
     };
-    columns.sums = resolve_sums(context, sheet, texts, &columns, &mut mapping)?;
+    columns.sums = resolve_sums(cx, sheet, texts, &columns, &mut mapping)?;
     let cells = columns
         .used()
         .into_iter()

@@ -409,18 +409,18 @@ fn has_used_cells(row: &Row, used: usize) -> bool {
 
 /// Feeds a station's row to the heuristic that detects unused columns which may contain votes.
 fn assess_unused(
-    context: &Context,
+    cx: &Context,
     texts: &Interner,
     unused: &mut UnusedTracker,
     row: &Row,
     place: PlaceKey,
     figures: &[Figure],
 ) {
-    let contest = fixed_contest(context.source).or_else(|| find_contest(context.settings, texts.text(place.contest)));
+    let contest = fixed_contest(cx.source).or_else(|| find_contest(cx.settings, texts.text(place.contest)));
     let constituency = Id::new(texts.text(place.constituency)).unwrap_or_else(|_| Id::nation());
     let (mut votes, mut accounts) = (0_u64, Vec::new());
     for figure in figures {
-        match Account::from_name(context.description.meaning(texts.text(figure.choice))) {
+        match Account::from_name(cx.description.meaning(texts.text(figure.choice))) {
             Some(account) => accounts.push((account, figure.number)),
             None => votes = votes.saturating_add(figure.number),
         }

@@ -8,7 +8,7 @@ use saylau_tally::finding::{Finding, Place};
 
 use crate::inputs::Inputs;
 use saylau_manifest::{ElectionFile, FILE, Settings, SourceSettings};
-use saylau_sources::folder::{Folder, ReadFile, is_meant};
+use saylau_sources::folder::{Folder, ReadFile, matches_pattern};
 use saylau_sources::opening::OpenSettings;
 
 /// The text of lines, by file and line number.
@@ -72,7 +72,7 @@ fn read_settings(folder: &Folder) -> Option<Settings> {
 fn opening_options(settings: &Settings, file: &str) -> OpenSettings {
     let register = settings.register.iter().filter(|register| register.file.get_ref() == file);
     let register = register.map(|register| &register.opening);
-    let names = |source: &&SourceSettings| source.files.iter().any(|pattern| is_meant(pattern.get_ref(), file));
+    let names = |source: &&SourceSettings| source.files.iter().any(|pattern| matches_pattern(pattern.get_ref(), file));
     let sources = settings.sources.iter().filter(names);
     let mut openings = register.chain(sources.map(|source| &source.opening));
     openings.next().cloned().unwrap_or_default()

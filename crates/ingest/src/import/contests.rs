@@ -413,8 +413,8 @@ fn by_vote<'t>(parts: Vec<Part<'t>>, request: &Request, paper: &Paper, asker: &m
             let (says_lists, says_people) = (words::has(&part.title, "lists"), words::has(&part.title, "people"));
             match () {
                 () if line.is_some() => line.map(|line| line.constituency.is_none()),
-                () if part.vote.is_of_parties || says_lists != says_people => {
-                    Some(part.vote.is_of_parties || says_lists)
+                () if part.vote.is_for_parties || says_lists != says_people => {
+                    Some(part.vote.is_for_parties || says_lists)
                 }
                 () if part.table.has(Role::Party) => Some(false),
                 () => places::has_own_names(part).filter(|has_own| *has_own).map(|_| false),

@@ -9,7 +9,7 @@ use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::cannot_read;
 use saylau_sources::input::{Entry, InputPath};
 use saylau_sources::nearest::nearest;
-use saylau_tally::text::is_of_file_manager;
+use saylau_tally::text::is_file_manager_name;
 
 /// The maximum number of files that folders may expand to.
 const MAX_FILES: usize = 100_000;
@@ -54,7 +54,7 @@ pub fn expand(paths: &[InputPath]) -> Result<Vec<InputPath>, Error> {
 
 /// Whether a file is left out when its folder or a pattern is named: a hidden file, a file manager's, or a lock file.
 pub fn is_clutter(name: &str) -> bool {
-    name.starts_with('.') || is_of_file_manager(name) || locked_workbook(name).is_some()
+    name.starts_with('.') || is_file_manager_name(name) || locked_workbook(name).is_some()
 }
 
 /// If `name` is a lock file such as `~$results.xlsx`, the name of its workbook, `results.xlsx`.

@@ -244,7 +244,7 @@ impl Draft {
     fn parties(&mut self, contest: &Contest) -> BTreeMap<String, String> {
         let mut all: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
         for part in contest.parts.iter().filter(|part| {
-            !part.vote.is_of_parties && part.table.votes.len() == 1 && part.table.shape != Some(Shape::Wide)
+            !part.vote.is_for_parties && part.table.votes.len() == 1 && part.table.shape != Some(Shape::Wide)
         }) {
             let Some(column) = part.table.column(Role::Party) else { continue };
             let pairs = part.table.joined(&[part.vote.columns(), vec![column]].concat());

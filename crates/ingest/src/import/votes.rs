@@ -20,7 +20,7 @@ pub(crate) struct Vote {
     /// Its title in the table, or empty if the table has only one.
     pub title: String,
     /// Whether a column of parties holds it.
-    pub is_of_parties: bool,
+    pub is_for_parties: bool,
     /// The columns that hold it and, for ballots, how they are written.
     pub question: Question,
     /// The choices as they are written: cells, parts of cells, or headers.
@@ -98,8 +98,8 @@ impl Vote {
             let by_code = column.values.iter().map(|cell| entries(cell)).collect();
             cells.push((column, by_code));
         }
-        let is_of_parties = columns.iter().all(|column| table.roles[*column] == Some(Role::Party));
-        Self { title, is_of_parties, question, labels, cells, factors: Factors::new(table) }
+        let is_for_parties = columns.iter().all(|column| table.roles[*column] == Some(Role::Party));
+        Self { title, is_for_parties, question, labels, cells, factors: Factors::new(table) }
     }
 
     /// Returns the index of each label in a row, with its figure. The figure is `None` if its cell is empty.

@@ -52,7 +52,7 @@ impl Editor<'_> {
         table.source.check_unused(&used.into_iter().flatten().collect::<Vec<_>>(), self.request)?;
         for (index, rows) in table.rows_by_list(&known)? {
             let (contest, paper, list) = known[index];
-            let seating = Seating::of(&contest.kind, self.edition().in_force_from());
+            let seating = Seating::new(&contest.kind, self.edition().in_force_from());
             let keys = [("contest", &contest.id), ("constituency", &paper.id), ("option", &list.id)];
             let mut entry = Table::from_iter(keys.map(|(key, id)| (key, id.as_str())));
             entry.insert("names", value(table.names(&rows)?));
@@ -99,7 +99,7 @@ impl ListsTable {
     fn rows_by_list(&self, known: &[ListOnPaper]) -> Result<BTreeMap<usize, Vec<usize>>, Error> {
         let mut lists: BTreeMap<usize, Vec<usize>> = BTreeMap::new();
         for row in 1..self.source.rows.len() {
-            lists.entry(self.list_of(row, known)?).or_default().push(row);
+            lists.entry(self.list_sources(row, known)?).or_default().push(row);
         }
         let position = |row: &usize| words::figure(&self.source.rows[*row][self.position]);
         for rows in lists.values_mut() {
@@ -113,7 +113,7 @@ impl ListsTable {
         Ok(lists)
     }
 
-    fn list_of(&self, row: usize, known: &[ListOnPaper]) -> Result<usize, Error> {
+    fn list_sources(&self, row: usize, known: &[ListOnPaper]) -> Result<usize, Error> {
         let (party, place) =
             (&self.source.rows[row][self.party], self.constituency.map(|index| &self.source.rows[row][index]));
         let mut matching = known.iter().enumerate().filter(|(_, (contest, paper, list))| {

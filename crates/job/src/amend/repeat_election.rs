@@ -32,7 +32,7 @@ impl Editor<'_> {
         let bytes = path.read().map_err(|error| cannot_read(&path.display().to_string(), &error))?;
         self.loaded()?;
         self.check_constituency_is_named(&earlier)?;
-        Completed::of(&bytes, &self.loaded.election, hierarchy.is_by_election)
+        Completed::parse(&bytes, &self.loaded.election, hierarchy.is_by_election)
             .map_err(|reason| option_error(&option, reason))?;
         if !hierarchy.is_by_election {
             self.check_deadline(&earlier, &option)?;

@@ -45,7 +45,7 @@ impl ResultFiles {
             let names = folder.matching(&format!("{path}/{FOLDER}/*")).unwrap_or_default();
             let files = names.iter().map(|name| folder.read(name)).collect::<Result<Vec<_>, _>>()?;
             let contents = files.iter().filter_map(|file| Some((file.path.rsplit_once('/')?.1, &file.content[..])));
-            SignatureFiles::of_files(contents)
+            SignatureFiles::from_files(contents)
         };
         Ok(Self { path: path.to_owned(), record, results_sha256, signatures })
     }
@@ -142,7 +142,7 @@ impl PartResult {
             return Err(self.mismatch(code, "commission.members.key", missing, unexpected));
         }
         let digest = recorded.and_then(|recorded| commission_sha256(recorded).ok()).unwrap_or_default();
-        Below::of_record(&self.files.to_given(&digest), &self.record)
+        Below::from_record(&self.files.to_given(&digest), &self.record)
     }
 
     pub(super) fn mismatch(

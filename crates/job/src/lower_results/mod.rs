@@ -57,7 +57,7 @@ fn import_results(
             }
             expected_definition(settings, below)
         };
-        match Below::of(&files.to_given(commission), expected) {
+        match Below::new(&files.to_given(commission), expected) {
             Ok(below) => {
                 counted.push(below);
                 spans.push((result.span(), annulments));

@@ -7,7 +7,7 @@ use saylau_ingest::import::{ImportError, words};
 use saylau_manifest::manifest::{CommissionFormat, MemberFormat, Name, unspanned};
 use saylau_record::public_key::PublicKey;
 use saylau_record::signers::read_usable;
-use saylau_sources::error::{Error, Spot};
+use saylau_sources::error::{Error, Location};
 use saylau_sources::input::InputPath;
 use saylau_tally::commission::{Commission, Role};
 use saylau_tally::text::{Language, Text};
@@ -56,7 +56,7 @@ impl Members {
             let member = columns.member(row, &table.path, &all).map_err(|(reason, help)| {
                 // Do not show the key cell: it may hold a private key.
                 let text = columns.name(row);
-                table.error(reason, help).spot(Spot { line: *line, span: 0..text.len(), text, cell: None })
+                table.error(reason, help).spot(Location { line: *line, span: 0..text.len(), text, cell: None })
             })?;
             all.push(member);
         }
@@ -149,8 +149,7 @@ impl MemberColumns {
             return Ok(Member { name, role, key: String::new() });
         };
         let key = public_key(cell, path).map_err(|reason| (reason, msg!("hint-key-cell")))?;
-        let has_key =
-            |other: &&Member| PublicKey::read(&other.key).is_ok_and(|other| other.is_of_the_same_holder(&key));
+        let has_key = |other: &&Member| PublicKey::read(&other.key).is_ok_and(|other| other.has_same_owner(&key));
         match before.iter().find(has_key) {
             Some(other) => Err((msg!("key-shared-with", member = other.name), msg!("hint-own-key"))),
             None => Ok(Member { name, role, key: key.line() }),

@@ -10,7 +10,7 @@ use std::ops::Range;
 use saylau_i18n::message::{Message, msg};
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{ImportError, Role, files, side_table, words};
-use saylau_sources::error::{Error, ErrorKind, Spot};
+use saylau_sources::error::{Error, ErrorKind, Location};
 use saylau_sources::input::InputPath;
 use saylau_sources::opening::OpenSettings;
 
@@ -121,7 +121,7 @@ impl SideTable {
     /// Returns an error that shows the row at `index`.
     pub(crate) fn row_error(&self, index: usize, kind: ErrorKind, reason: Message) -> Error {
         let text = self.rows[index].join(&char::from(self.opening.delimiter).to_string());
-        let spot = Spot { line: self.lines[index], span: 0..text.len(), text, cell: None };
+        let spot = Location { line: self.lines[index], span: 0..text.len(), text, cell: None };
         Error::new(kind, self.file(), reason).spot(spot)
     }
 

@@ -12,7 +12,7 @@ use saylau_i18n::{key, numbers, tr};
 
 /// Renders the absences in three groups: more than three, undetermined, and the rest. Lines end with `\n`.
 pub fn render_absences(absences: &[Absences], language: Language) -> String {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let mut text = String::new();
     let days =
         |days: &BTreeSet<Date>| days.iter().map(|day| numbers::date(*day, language)).collect::<Vec<_>>().join(", ");

@@ -10,7 +10,7 @@ use saylau_i18n::{key, numbers, tr};
 
 /// Renders the answers, each with the verdict on the queried date, if any. Lines end with `\n`.
 pub fn render_calendar(answers: &[(Answer, Option<Verdict>)], language: Language) -> String {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let mut text = String::new();
     for (number, (answer, verdict)) in answers.iter().enumerate() {
         if number > 0 {

@@ -37,7 +37,7 @@ pub fn render_vote(
     facts: FactsIn,
     language: Language,
 ) -> String {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let mut text = String::new();
     if let Some(title) = title {
         put(&mut text, 0, title.get(language));
@@ -186,13 +186,13 @@ pub fn outcome(decision: &Decision, words: &Words) -> String {
 
 /// Renders the notice that an unresolved vote was not written, with the remedy.
 pub fn render_open_vote(language: Language) -> String {
-    let words = Words::of(language);
+    let words = Words::new(language);
     format!("{}\n{}\n", tr!(words, "refusal"), tr!(words, "refusal-provisional"))
 }
 
 /// Renders a case: its accepted and refused events, its state, and the possible next events with their deadlines.
 pub fn render_case(title: Option<&Text>, account: &Account, language: Language) -> String {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let mut text = String::new();
     if let Some(title) = title {
         put(&mut text, 0, title.get(language));
@@ -299,7 +299,7 @@ fn cited_step(step: &Step, words: &Words) -> String {
 }
 
 fn format_finding(finding: &Finding, words: &Words) -> String {
-    let values = Values::of(&finding.values, words, ToString::to_string);
+    let values = Values::from_record(&finding.values, words, ToString::to_string);
     let message = words.say(&format!("finding-{}", finding.code), &values);
     let severity = match finding.severity {
         Severity::Blocking => key!("severity-blocking"),
@@ -356,7 +356,7 @@ mod tests {
     fn every_step_is_translated() {
         let keys = [chamber::STEPS, condition::STEPS, procedure::STEPS].concat();
         for language in Language::ALL {
-            let words = Words::of(language);
+            let words = Words::new(language);
             for (key, values) in &keys {
                 let values = values.iter().fold(Values::default(), |all, name| all.text(name, "§"));
                 let key = format!("step-{key}");
@@ -382,7 +382,7 @@ mod tests {
             ["met", "not-met", "not-stated", "never", "yes", "no", "for", "against"].map(|w| format!("word-{w}")),
         );
         for language in Language::ALL {
-            let words = Words::of(language);
+            let words = Words::new(language);
             for key in &keys {
                 assert!(words.has(key), "{language:?} {key}");
             }

@@ -26,7 +26,7 @@ pub fn render_composition(
     names: &BTreeMap<Id, Text>,
     language: Language,
 ) -> String {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let mut text = String::new();
     let key = match chamber {
         Chamber::Majilis => key!("composition-majilis"),

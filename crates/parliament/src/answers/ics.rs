@@ -14,7 +14,7 @@ use saylau_i18n::{Words, key, tr};
 
 /// Returns the limits in these answers as an iCalendar file. Lines end with CRLF and are folded at 75 bytes.
 pub fn calendar_ics(answers: &[Answer], language: Language) -> String {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let mut text = String::new();
     line(&mut text, "BEGIN:VCALENDAR");
     line(&mut text, "VERSION:2.0");

@@ -25,7 +25,7 @@ pub struct LawView<'a> {
 
 /// Renders each rule with its provision, the parameters in force and its edge cases. Lines end with `\n`.
 pub fn render_law(rows: &[&Row], view: LawView) -> String {
-    let words = Words::of(view.language);
+    let words = Words::new(view.language);
     let mut text = String::new();
     for row in rows {
         rule(&mut text, row, view, &words);
@@ -98,7 +98,7 @@ fn list(text: &mut String, heading: &str, lines: &[String]) {
 
 /// Renders an edition's parameters, each with its name, value, date, provision and source. Lines end with `\n`.
 pub fn render_edition(edition: &Edition, language: Language) -> String {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let mut text = String::new();
     put(&mut text, &tr!(words, "law-edition", name = edition.name(), from = edition.in_force_from()));
     for parameter in edition.parameters() {
@@ -112,7 +112,7 @@ pub fn render_edition(edition: &Edition, language: Language) -> String {
 }
 
 /// Returns the parameters that differ between two editions, by key, with the value in each edition that has one.
-pub fn editions_apart<'e>(
+pub fn edition_differences<'e>(
     from: &'e Edition,
     to: &'e Edition,
 ) -> BTreeMap<&'e str, (Option<&'e Parameter>, Option<&'e Parameter>)> {
@@ -130,10 +130,10 @@ pub fn editions_apart<'e>(
 /// Renders the parameters that differ between two editions, with both values and the source of the second. Lines end
 /// with `\n`.
 pub fn render_editions_apart(from: &Edition, to: &Edition, language: Language) -> String {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let mut text = String::new();
     let value = |parameter: Option<&Parameter>| parameter.map_or_else(|| "-".to_owned(), |one| one.value.clone());
-    for (key, (before, after)) in editions_apart(from, to) {
+    for (key, (before, after)) in edition_differences(from, to) {
         put(&mut text, &format!("{key}: {} -> {}", value(before), value(after)));
         put(&mut text, &format!("  {}", words.message(&format!("parameter-{key}"))));
         if let Some(parameter) = after {
@@ -158,6 +158,7 @@ fn format_evidence(parameter: &Parameter, words: &Words) -> String {
 
 #[cfg(test)]
 mod tests {
+
     use saylau_testing::Like;
 
     use crate::index::{find, rows};

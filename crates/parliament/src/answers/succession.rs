@@ -9,7 +9,7 @@ use saylau_i18n::tr;
 
 /// Renders the successor, the end of the term, the deadline for the oath, and the reasons. Lines end with `\n`.
 pub fn render_succession(succession: &Succession, language: Language) -> String {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let mut text = String::new();
     let name = |successor| words.message(&format!("word-successor-{successor}"));
     let outcome = match succession.outcome {

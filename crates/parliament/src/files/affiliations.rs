@@ -53,6 +53,7 @@ pub fn read_affiliations(path: &Path) -> Result<Affiliations, Error> {
 
 #[cfg(test)]
 mod tests {
+
     use saylau_testing::assert_like;
 
     use super::*;

@@ -18,7 +18,7 @@ use crate::files::layout::{Name, RowVote, Vote, open, optional_column, text};
 use crate::files::names::{People, like};
 use crate::files::vocabulary::{self, CAST_BY, CHAMBER, DEPUTY, VOTE, meaning, phrase};
 use saylau_manifest::DelimiterFormat;
-use saylau_sources::error::{Error, ErrorKind, Spot};
+use saylau_sources::error::{Error, ErrorKind, Location};
 use saylau_sources::folder::Bytes;
 use saylau_sources::sheet::{Malformed, Row, RowPlace, Sheet, row_text};
 use saylau_sources::toml_text::TomlText;
@@ -203,7 +203,7 @@ fn roll_error(sheet: &Sheet, bytes: &Bytes, row: RowPlace, column: usize, messag
     let before = usize::try_from(at.column.unwrap_or(1)).unwrap_or(1) - 1;
     let start = raw.char_indices().nth(before).map_or(0, |(byte, _)| byte);
     let line = usize::try_from(at.line).unwrap_or(usize::MAX);
-    let spot = Spot { line, ..Spot::in_text(&raw, start..raw.len()) };
+    let spot = Location { line, ..Location::in_text(&raw, start..raw.len()) };
     Error::new(ErrorKind::Setting, sheet.path(), message).spot(spot).help(msg!("hint-roll-rows"))
 }
 

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::audit::bounds::{clean, left};
 use crate::audit::frame::{Frame, Row, sum};
-use crate::audit::plan::MOST_DRAWS;
+use crate::audit::plan::MAX_DRAWS;
 use crate::audit::risk::Risk;
 use crate::audit::sampler::Seed;
 
@@ -46,14 +46,14 @@ pub enum Conclusion {
     /// Every station must be recounted, and that count is the result.
     CountAll {
         /// The reason.
-        because: Because,
+        because: RecountReason,
     },
 }
 
 /// The reason for a full recount.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "kebab-case", deny_unknown_fields)]
-pub enum Because {
+pub enum RecountReason {
     /// Substituting the hand counts changes the outcome.
     Changed {
         /// The contest of that outcome.
@@ -79,7 +79,7 @@ pub enum Because {
         /// The station.
         station: Id,
     },
-    /// More draws would be needed than [`MOST_DRAWS`].
+    /// More draws would be needed than [`MAX_DRAWS`].
     TooManyDraws,
 }
 
@@ -95,7 +95,7 @@ pub fn assess(frame: &Frame, seed: &Seed, limit: Ratio, found: &Found) -> Result
     let is_counted = |place| frame.is_counted(place, found);
     let full_count = full_count_reason(frame, found)?;
     let (mut risk, mut draws) = (Risk::whole(), 0);
-    while draws < MOST_DRAWS && full_count.is_none() {
+    while draws < MAX_DRAWS && full_count.is_none() {
         let place = frame.drawn(seed, draws + 1);
         if !is_counted(place) {
             break;
@@ -103,7 +103,7 @@ pub fn assess(frame: &Frame, seed: &Seed, limit: Ratio, found: &Found) -> Result
         draws += 1;
         let Some(after) = risk_after(frame, risk, place, found)? else {
             let Row { contest, constituency, station, .. } = frame.rows[frame.stations[place].rows[0]].clone();
-            let because = Because::WholeBound { contest, constituency, station };
+            let because = RecountReason::WholeBound { contest, constituency, station };
             return conclude(draws, Risk::whole(), Conclusion::CountAll { because }, draws);
         };
         risk = after;
@@ -112,11 +112,11 @@ pub fn assess(frame: &Frame, seed: &Seed, limit: Ratio, found: &Found) -> Result
         }
     }
     if let Some(because) = full_count {
-        let last = (1..=MOST_DRAWS).take_while(|number| is_counted(frame.drawn(seed, *number))).last().unwrap_or(0);
+        let last = (1..=MAX_DRAWS).take_while(|number| is_counted(frame.drawn(seed, *number))).last().unwrap_or(0);
         return conclude(0, Risk::whole(), Conclusion::CountAll { because }, last);
     }
-    let Some(further) = risk.draws(limit, clean(frame.total), MOST_DRAWS - draws) else {
-        return conclude(draws, risk, Conclusion::CountAll { because: Because::TooManyDraws }, draws);
+    let Some(further) = risk.draws(limit, clean(frame.total), MAX_DRAWS - draws) else {
+        return conclude(draws, risk, Conclusion::CountAll { because: RecountReason::TooManyDraws }, draws);
     };
     let last = draws + further;
     let needed = drawn_stations(frame, seed, last).into_iter().filter(|place| !is_counted(*place)).count();
@@ -144,13 +144,13 @@ pub(crate) fn risk_after(frame: &Frame, risk: Risk, place: usize, found: &Found)
 
 /// Detects what no larger sample can resolve: the hand counts alone change an outcome, or a station exceeds its ballot
 /// bound.
-fn full_count_reason(frame: &Frame, found: &Found) -> Result<Option<Because>, Overflow> {
+fn full_count_reason(frame: &Frame, found: &Found) -> Result<Option<RecountReason>, Overflow> {
     let mut overstated = vec![0_i128; frame.asserted.len()];
     for (place, classes) in found {
         let row = &frame.rows[*place];
         if sum(classes)? > row.most {
             let Row { contest, constituency, station, .. } = row.clone();
-            return Ok(Some(Because::MoreBallots { contest, constituency, station }));
+            return Ok(Some(RecountReason::MoreBallots { contest, constituency, station }));
         }
         for (place, (here, _)) in row.within.iter().zip(frame.errors(*place, classes)?) {
             overstated[*place] = overstated[*place].checked_add(here).ok_or(Overflow)?;
@@ -158,7 +158,7 @@ fn full_count_reason(frame: &Frame, found: &Found) -> Result<Option<Because>, Ov
     }
     let changed =
         frame.asserted.iter().zip(&overstated).find(|((_, compared), overstated)| **overstated >= compared.lead);
-    Ok(changed.map(|((assertion, _), _)| Because::Changed {
+    Ok(changed.map(|((assertion, _), _)| RecountReason::Changed {
         contest: assertion.contest.clone(),
         constituency: assertion.constituency.clone(),
     }))

@@ -15,13 +15,13 @@ use crate::audit::frame::{Frame, sum};
 use crate::audit::risk::Risk;
 
 /// The maximum number of draws. Beyond it, every station is recounted.
-pub const MOST_DRAWS: u64 = 10_000;
+pub const MAX_DRAWS: u64 = 10_000;
 
 /// The workload of an error-free audit.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Plan {
-    /// The number of draws, or `None` if it exceeds [`MOST_DRAWS`].
+    /// The number of draws, or `None` if it exceeds [`MAX_DRAWS`].
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub draws: Option<u64>,
     /// The expected number of distinct stations. A station that is drawn repeatedly is counted once.
@@ -41,13 +41,12 @@ impl Plan {
     ///
     /// Returns an error if a sum overflows.
     pub fn new(frame: &Frame, limit: Ratio) -> Result<Self, Overflow> {
-        let draws = Risk::whole().draws(limit, clean(frame.total), MOST_DRAWS);
+        let draws = Risk::whole().draws(limit, clean(frame.total), MAX_DRAWS);
         let (mut stations, mut expected_ballots, mut all_ballots) = (0_u128, 0_u128, 0_u64);
         for station in &frame.stations {
             let rows = station.rows.iter().map(|row| &frame.rows[*row].reported);
             let ballots = sum(&rows.map(|reported| sum(reported)).collect::<Result<Vec<_>, _>>()?)?;
-            let chance =
-                PROBABILITY_SCALE - miss_probability(station.weight, frame.total, draws.unwrap_or(MOST_DRAWS))?;
+            let chance = PROBABILITY_SCALE - miss_probability(station.weight, frame.total, draws.unwrap_or(MAX_DRAWS))?;
             stations = stations.checked_add(chance).ok_or(Overflow)?;
             expected_ballots = chance
                 .checked_mul(ballots.into())
@@ -62,7 +61,7 @@ impl Plan {
     }
 
     /// Returns whether a full recount, which leaves no risk, would cost no more.
-    pub fn is_dear(&self) -> bool {
+    pub fn favours_full_count(&self) -> bool {
         self.draws.is_none_or(|draws| draws >= self.all_stations)
     }
 }
@@ -90,7 +89,7 @@ fn miss_probability(weight: u128, total: u128, draws: u64) -> Result<u128, Overf
 /// # Errors
 ///
 /// Returns an error if a sum overflows.
-pub fn dearest(frame: &Frame) -> Result<Option<&Assertion>, Overflow> {
+pub fn costliest_assertion(frame: &Frame) -> Result<Option<&Assertion>, Overflow> {
     let mut sums: BTreeMap<(&Id, &Id, &Change), (u128, usize)> = BTreeMap::new();
     for station in &frame.stations {
         let rows = station.rows.iter().map(|row| &frame.rows[*row]);
@@ -109,6 +108,6 @@ pub fn dearest(frame: &Frame) -> Result<Option<&Assertion>, Overflow> {
         }
     }
     // On a tie, take the first, which the law also considers first.
-    let dearest = sums.into_values().max_by_key(|(sum, place)| (*sum, Reverse(*place)));
-    Ok(dearest.map(|(_, place)| &frame.asserted[place].0))
+    let costliest_assertion = sums.into_values().max_by_key(|(sum, place)| (*sum, Reverse(*place)));
+    Ok(costliest_assertion.map(|(_, place)| &frame.asserted[place].0))
 }

@@ -63,7 +63,7 @@ impl Stored for AuditRecord {
     const FILE: &'static str = FILE;
 
     /// Consistency with the result is checked by reproducing the audit.
-    fn misfit(&self) -> Option<crate::difference::Difference> {
+    fn find_violation(&self) -> Option<crate::difference::Difference> {
         None
     }
 }

@@ -113,12 +113,12 @@ pub fn write(frame: &Frame, record: &Record, rows: &[usize], found: &Found) -> R
         for (class, line) in ballot.iter().enumerate() {
             cells[line.column] = figure(class).unwrap_or_default();
             if columns.is_paired() {
-                cells[line.column - 1] = cell::defuse(line.option.as_str()).into_owned();
+                cells[line.column - 1] = cell::escape(line.option.as_str()).into_owned();
             }
         }
         let region = row.region.as_ref().map_or("", Id::as_str);
         let names = [row.contest.as_str(), region, row.constituency.as_str(), row.station.as_str()];
-        let names = names.into_iter().map(|name| cell::defuse(name).into_owned());
+        let names = names.into_iter().map(|name| cell::escape(name).into_owned());
         let row = names.chain(cells).chain([figure(ballot.len()).unwrap_or_default()]);
         writer.write_record(row).map_err(unreadable)?;
     }

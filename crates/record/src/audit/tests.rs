@@ -8,10 +8,10 @@ use saylau_tally::share::Ratio;
 use saylau_tally::text::Id;
 use serde_json::Value;
 
-use crate::audit::assess::{Because, Conclusion, Found, assess, risk_after};
+use crate::audit::assess::{Conclusion, Found, RecountReason, assess, risk_after};
 use crate::audit::bounds::{SCALE, clean};
 use crate::audit::frame::{Frame, Row};
-use crate::audit::plan::{MOST_DRAWS, Plan};
+use crate::audit::plan::{MAX_DRAWS, Plan};
 use crate::audit::risk::Risk;
 use crate::audit::sampler::Seed;
 
@@ -87,7 +87,7 @@ fn bounds_draws_and_risks_match_vectors() {
             risk = risk.and_then(|risk| risk_after(&frame, risk, place, &[(place, numbers(found))].into()).unwrap());
         }
         assert_eq!(risk.unwrap_or_else(Risk::whole).to_string(), case["p"].as_str().unwrap(), "{case}");
-        let draws = Risk::whole().draws(Ratio::new(1, 10).unwrap(), clean(frame.total), MOST_DRAWS);
+        let draws = Risk::whole().draws(Ratio::new(1, 10).unwrap(), clean(frame.total), MAX_DRAWS);
         assert_eq!(draws, case["draws at 10 %"].as_u64(), "{case}");
         cases += 1;
     }
@@ -124,7 +124,7 @@ fn matches_published_batch_comparison_examples() {
         assert!(risk.is_within(limit(p + p / 10_000 + 1)) && !risk.is_within(limit(p - p / 10_000 - 1)), "{case}");
         // The published sample sizes are one draw above the minimum.
         let quarter = Ratio::new(1, 4).unwrap();
-        let of = |risk: Risk| risk.draws(quarter, clean(frame.total), MOST_DRAWS).unwrap() + 1;
+        let of = |risk: Risk| risk.draws(quarter, clean(frame.total), MAX_DRAWS).unwrap() + 1;
         if let Some(size) = case["sizes at 25 %"].as_u64() {
             let (above, below) = clean(frame.total);
             let after_four = (0..4).fold(Risk::whole(), |risk, _| risk.times(above, below));
@@ -208,12 +208,16 @@ fn unrecoverable_errors_lead_to_full_count() {
     let station = Id::new(first.to_string()).unwrap();
     assert_eq!(
         because(vec![(first, vec![most, 1, 0])]),
-        Because::MoreBallots { contest: contest.clone(), constituency: constituency.clone(), station: station.clone() }
+        RecountReason::MoreBallots {
+            contest: contest.clone(),
+            constituency: constituency.clone(),
+            station: station.clone()
+        }
     );
     assert_eq!(
         because(vec![(first, vec![0, most, 0])]),
-        Because::WholeBound { contest: contest.clone(), constituency: constituency.clone(), station }
+        RecountReason::WholeBound { contest: contest.clone(), constituency: constituency.clone(), station }
     );
     let every_second = (0..200).step_by(2).map(|place| (place, vec![0, stations[place].1, 0])).collect();
-    assert_eq!(because(every_second), Because::Changed { contest, constituency });
+    assert_eq!(because(every_second), RecountReason::Changed { contest, constituency });
 }

@@ -170,7 +170,7 @@ pub(crate) fn regenerate_explanations(record: &mut Record) {
     if let Ok(recomputed) = decide_election(&record.election, &record.sums, &record.decisions, edition) {
         replace_explanations(&mut record.results, recomputed);
     }
-    (record.closeness, record.certainty) = record.nearness(edition);
+    (record.closeness, record.certainty) = record.margins(edition);
     if let Some(stored) = &mut record.corrections {
         let corrections: Vec<_> = stored.made.iter().map(|made| made.correction.clone()).collect();
         let effects = [law::former_effect, law::effect].map(|effect| {

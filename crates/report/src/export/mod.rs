@@ -51,7 +51,7 @@ static EXPORT: Form = Form {
         "parts.csv",
         "votes.csv",
     ],
-    sometimes: Some(rctab::FILE_PATTERN),
+    optional_file: Some(rctab::FILE_PATTERN),
     signed: false,
 };
 
@@ -107,10 +107,10 @@ pub fn export_at(out: &Path, to: &Path, generated: Timestamp) -> Result<Written,
     };
     let source = Source {
         record,
-        state: State::of(record, verification.signatures.as_ref()),
+        state: State::new(record, verification.signatures.as_ref()),
         sha256: verification.record_sha256.unwrap_or_default(),
         counts: results_csv::read(results, record).map_err(|reason| reject(Message::same(reason)))?,
-        words: Language::ALL.map(Words::of),
+        words: Language::ALL.map(Words::new),
         generated,
     };
     let mut written = source.bundle()?.write(to)?;

@@ -43,7 +43,7 @@ fn summary(
     let paths = record.sums.iter().find(|sums| sums.contest == contest.id)?.paths.get(&constituency.id)?;
     let blank: u64 = paths.iter().filter(|path| path.end == End::Blank).map(|path| path.ballots).sum();
     let threshold = summary.votes(determination.rounds.last()?.quota);
-    let title = titles::place(&record.election, contest, &constituency.id, &Words::of(Language::English));
+    let title = titles::place(&record.election, contest, &constituency.id, &Words::new(Language::English));
     Some(json!({
         "jsonFormatVersion": "1",
         "config": { "contest": title, "date": record.election.date, "threshold": threshold },

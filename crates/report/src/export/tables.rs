@@ -305,7 +305,7 @@ impl TableWriter {
 
     /// Writes a text cell, escaped so that spreadsheets do not evaluate it as a formula.
     fn text(&mut self, text: &str) -> Result<(), Error> {
-        self.writer.write_field(cell::defuse(text).as_bytes()).map_err(render_error(self.file))
+        self.writer.write_field(cell::escape(text).as_bytes()).map_err(render_error(self.file))
     }
 
     fn number(&mut self, number: Option<u64>) -> Result<(), Error> {

@@ -214,7 +214,7 @@ pub(crate) fn render_report(record: &Record, stations: Stations, signed: &[Id], 
     let sha256 = record.sha256()?;
     let (mut parts, mut shared) = (Vec::new(), (String::new(), String::new()));
     for language in Language::ALL {
-        let words = Words::of(language);
+        let words = Words::new(language);
         let chamber = Chamber::new(record, &words);
         let headline = Headline::new(record, chamber.as_ref(), &words);
         if language == Language::English {
@@ -307,7 +307,7 @@ fn escape_script_json(json: &str) -> String {
 /// Returns the CSS that prints the banner on every sheet. It includes all languages, because the style sheet cannot
 /// tell which one is printed.
 fn banner_style(banner: impl Fn(&Words) -> Option<String>) -> Option<String> {
-    let translations = Language::ALL.map(|language| banner(&Words::of(language)));
+    let translations = Language::ALL.map(|language| banner(&Words::new(language)));
     let words = translations.into_iter().collect::<Option<Vec<_>>>()?.join(" · ");
     let quoted = words.replace('\\', "\\\\").replace('"', "\\\"");
     Some(format!("@page {{ @top-right {{ content: \"{quoted}\"; font: bold 8pt sans-serif; color: #a32020; }} }}"))

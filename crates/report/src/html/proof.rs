@@ -42,14 +42,14 @@ pub(crate) fn render(proof: &Proof, record: &Record) -> Result<Vec<u8>, Error> {
         .collect::<Result<Vec<_>, _>>()?;
     let bytes = proof.to_bytes()?;
     let text = String::from_utf8_lossy(&bytes).into_owned();
-    let title = &titles::election(&record.election, &Words::of(Language::English));
-    let heading = heading(&proof.subject, &Words::of(Language::English));
+    let title = &titles::election(&record.election, &Words::new(Language::English));
+    let heading = heading(&proof.subject, &Words::new(Language::English));
     let head = html::PageHead { title, description: &heading, custom_style: None };
     html::render_page(&head, |words| banner(record, words), parts, EmbeddedData::Proof(text))
 }
 
 fn render_part(proof: &Proof, record: &Record, language: Language) -> Result<String, Error> {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let subject = &proof.subject;
     let contest = record.election.contest(subject.contest());
     let constituency = contest.and_then(|contest| contest.constituency(subject.constituency()));

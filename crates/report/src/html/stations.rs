@@ -296,7 +296,7 @@ fn featured_option(
 }
 
 fn script_messages(language: Language, contests: &[ContestNames]) -> BTreeMap<String, String> {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let mut values = Values::default();
     for name in ["found", "shown", "option", "voters"] {
         values = values.text(name, format!("{{{name}}}"));
@@ -315,7 +315,7 @@ mod tests {
     #[test]
     fn message_keys_match_script() {
         let script = include_str!("../../templates/stations.js");
-        let words = Words::of(Language::English);
+        let words = Words::new(Language::English);
         for key in MESSAGE_KEYS {
             assert!(words.has(key), "{key}");
             assert!(script.contains(&format!("'{key}'")), "{key} is not used");

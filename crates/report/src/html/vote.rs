@@ -92,14 +92,14 @@ pub(crate) fn render(record: &VoteRecord) -> Result<Vec<u8>, Error> {
     let sha256 = record.sha256()?;
     let parts =
         Language::ALL.into_iter().map(|language| render_part(record, language, &sha256)).collect::<Result<_, _>>()?;
-    let words = &Words::of(Language::English);
+    let words = &Words::new(Language::English);
     let (title, outcome_text) = (title(record, words), outcome(&record.decision, words));
     let head = super::PageHead { title: &title, description: &outcome_text, custom_style: None };
     super::render_page(&head, |words| print_banner(record, words), parts, EmbeddedData::None)
 }
 
 fn render_part(record: &VoteRecord, language: Language, record_sha256: &str) -> Result<String, Error> {
-    let words = &Words::of(language);
+    let words = &Words::new(language);
     let decision = &record.decision;
     let to_sentences =
         |steps: &[Step]| steps.iter().map(|step| Sentence::new(step, sentence(step, words), words)).collect();
@@ -167,7 +167,7 @@ fn print_banner(record: &VoteRecord, words: &Words) -> Option<String> {
 
 /// Returns the reasons why the result is provisional.
 fn provisional_reasons(record: &VoteRecord, words: &Words) -> Vec<String> {
-    let (blocking, _) = record.findings.of_severity(Severity::Blocking);
+    let (blocking, _) = record.findings.count_severity(Severity::Blocking);
     let findings = tr!(words, "reason-findings", findings = blocking);
     let unresolved = record.decision.outcome == VoteOutcome::Unresolved;
     let mut reasons: Vec<String> = (blocking > 0).then_some(findings).into_iter().collect();

@@ -67,7 +67,7 @@ impl Observation {
     /// # Errors
     ///
     /// Returns an error if the result is unreadable or damaged.
-    pub fn of(
+    pub fn new(
         result: &Path,
         against: Option<&Id>,
         (election, observed, findings): (&Election, &[ContestCount], &[Finding]),
@@ -77,7 +77,7 @@ impl Observation {
         let LoadedResult { record, sha256, counts, .. } = LoadedResult::load(result)?;
         let rows = matching::rows(&record.election, &counts, &record.secrecy.merged, key);
         let stations = Stations::from_rows(rows.iter().filter(|row| against.is_none_or(|id| id == row.contest)));
-        let mut observation = Self::new(record.clone(), sha256, rows_set_aside);
+        let mut observation = Self::empty(record.clone(), sha256, rows_set_aside);
         let mut as_observed = counts.clone();
         let (observed, mut merged) = (without_assumed_invalid(observed, findings), BTreeMap::<_, Vec<_>>::new());
         for theirs in matching::rows(election, &observed, &[], key) {
@@ -128,7 +128,7 @@ impl Observation {
             && self.rows_set_aside == 0
     }
 
-    fn new(record: Record, record_sha256: String, rows_set_aside: usize) -> Self {
+    fn empty(record: Record, record_sha256: String, rows_set_aside: usize) -> Self {
         Self {
             equal: true,
             record_sha256,

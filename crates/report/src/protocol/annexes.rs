@@ -56,7 +56,7 @@ impl Annexes {
         annexes.add(&tr!(words, "section-how"), step_sections.collect(), words);
         // Put the number of warnings in the title, so that signers see it without turning the page.
         annexes.add(
-            &tr!(words, "protocol-annex-reading", warnings = record.findings.of_severity(Severity::Warning).0),
+            &tr!(words, "protocol-annex-reading", warnings = record.findings.count_severity(Severity::Warning).0),
             vec![reading::section(record, words)],
             words,
         );

@@ -55,7 +55,7 @@ pub(crate) struct Protocol {
 impl Protocol {
     /// Builds the protocol from a record, the digest of its `record.json` and its signatures.
     pub(crate) fn new(record: &Record, record_sha256: &str, signatures: &Signatures, language: Language) -> Self {
-        let words = &Words::of(language);
+        let words = &Words::new(language);
         let (contests, palette) = (rounds::display_order(record).into_iter(), Palette::new(record));
         let contests: Vec<_> = contests.filter_map(|entry| ContestPart::new(record, entry, &palette, words)).collect();
         let annexes = Annexes::new(record, &contests, words);
@@ -90,7 +90,7 @@ impl Protocol {
 
 /// Returns the status of a result that lacks only signatures. It does not say so, because this protocol will be signed.
 fn unsigned_status(record: &Record, signatures: &Signatures, words: &Words) -> Option<String> {
-    match State::of(record, Some(signatures)) {
+    match State::new(record, Some(signatures)) {
         State::Counted | State::OwnRule if record.provisional => Some("state-provisional"),
         State::OwnRule if record.commission.is_none() => Some("state-unofficial"),
         State::Counted | State::OwnRule => Some("state-final"),
@@ -105,7 +105,7 @@ fn status_section(record: &Record, signatures: &Signatures, words: &Words) -> Se
     let part = record.election.part.iter().map(|part| part.get(words.language()));
     let mut blocks: Vec<Block> =
         part.map(|part| Block::strong(format!("{}: {part}", tr!(words, "protocol-part")))).collect();
-    let state = State::of(record, Some(signatures));
+    let state = State::new(record, Some(signatures));
     if !matches!(state, State::Counted | State::OwnRule) {
         blocks.push(Block::title(status::label(record, &state, words)));
         blocks.extend(status::reasons(record, words).iter().map(Block::text));

@@ -4,7 +4,7 @@ use std::fs;
 use std::path::Path;
 
 use saylau_i18n::number_words::in_words;
-use saylau_record::record::record_at;
+use saylau_record::record::read_record_at;
 use saylau_record::signatures::Standing;
 
 use super::blocks::Column;
@@ -28,7 +28,7 @@ pub(crate) fn records() -> Vec<(String, Record)> {
     let mut folders = vec![Path::new(env!("CARGO_MANIFEST_DIR")).join("../../fixtures/released")];
     while let Some(folder) = folders.pop() {
         if folder.join("record.json").exists() && !crate::is_vote(&folder) {
-            all.push((folder.display().to_string(), record_at(&folder).unwrap()));
+            all.push((folder.display().to_string(), read_record_at(&folder).unwrap()));
         }
         folders.extend(fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path()).filter(|path| path.is_dir()));
     }

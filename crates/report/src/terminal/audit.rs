@@ -1,8 +1,8 @@
 //! Renders an audit as text for a terminal.
 
-use saylau_record::audit::assess::{Because, Conclusion};
+use saylau_record::audit::assess::{Conclusion, RecountReason};
 use saylau_record::audit::frame::{Frame, Row};
-use saylau_record::audit::plan::{MOST_DRAWS, Plan, dearest};
+use saylau_record::audit::plan::{MAX_DRAWS, Plan, costliest_assertion};
 use saylau_record::audit::record::{Audit, Difference, FILE};
 use saylau_record::record::Record;
 use saylau_tally::count::{Account, Overflow};
@@ -55,7 +55,7 @@ pub(crate) struct AuditFormatter<'a> {
 
 impl<'a> AuditFormatter<'a> {
     pub(crate) fn new(record: &'a Record, frame: &'a Frame, language: Language) -> Self {
-        Self { words: Words::of(language), record, frame }
+        Self { words: Words::new(language), record, frame }
     }
 
     /// Returns the title of a contest.
@@ -77,7 +77,7 @@ impl<'a> AuditFormatter<'a> {
     fn render_plan(&self, plan: &Plan, limit: Ratio) -> Result<String, Overflow> {
         let words = &self.words;
         let workload = match plan.draws {
-            None => tr!(words, "audit-plan-too-many", draws = MOST_DRAWS),
+            None => tr!(words, "audit-plan-too-many", draws = MAX_DRAWS),
             Some(draws) => {
                 // `tr!` cannot name variables that contain a hyphen.
                 let values = Values::default()
@@ -90,8 +90,8 @@ impl<'a> AuditFormatter<'a> {
             }
         };
         let mut lines = vec![self.heading(limit), workload];
-        lines.extend(plan.is_dear().then(|| tr!(words, "audit-dear")));
-        if let Some(assertion) = dearest(self.frame)? {
+        lines.extend(plan.favours_full_count().then(|| tr!(words, "audit-dear")));
+        if let Some(assertion) = costliest_assertion(self.frame)? {
             lines.push(tr!(words, "audit-dearest", change = self.describe_change(assertion)));
         }
         lines.push(tr!(words, "audit-bound", line = words.account(self.frame.bound)));
@@ -178,17 +178,19 @@ impl<'a> AuditFormatter<'a> {
         format!("{station}{contest_suffix}: {}", figures.join("; "))
     }
 
-    fn full_count_reason(&self, because: &Because) -> String {
+    fn full_count_reason(&self, because: &RecountReason) -> String {
         let words = &self.words;
         match because {
-            Because::Changed { constituency, .. } => {
+            RecountReason::Changed { constituency, .. } => {
                 tr!(words, "audit-because-changed", constituency = constituency.as_str())
             }
-            Because::MoreBallots { station, .. } => {
+            RecountReason::MoreBallots { station, .. } => {
                 tr!(words, "audit-because-more-ballots", station = station.as_str())
             }
-            Because::WholeBound { station, .. } => tr!(words, "audit-because-whole-bound", station = station.as_str()),
-            Because::TooManyDraws => tr!(words, "audit-because-too-many-draws", draws = MOST_DRAWS),
+            RecountReason::WholeBound { station, .. } => {
+                tr!(words, "audit-because-whole-bound", station = station.as_str())
+            }
+            RecountReason::TooManyDraws => tr!(words, "audit-because-too-many-draws", draws = MAX_DRAWS),
         }
     }
 
@@ -235,7 +237,7 @@ mod tests {
             for key in source.split("\"audit-").skip(1).filter_map(|rest| rest.split('"').next()) {
                 let key = format!("audit-{key}");
                 for language in Language::ALL {
-                    assert!(!Words::of(language).message(&key).starts_with(&key), "{key}");
+                    assert!(!Words::new(language).message(&key).starts_with(&key), "{key}");
                 }
                 asked += 1;
             }

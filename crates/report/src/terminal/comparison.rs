@@ -19,7 +19,7 @@ pub(super) const MAX_LISTED: usize = 20;
 
 /// Renders the differences between two results.
 pub fn render_comparison(comparison: &Comparison, language: Language) -> String {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let mut text = String::new();
     let results = comparison.results.iter().zip(&comparison.records);
     for (key, (result, record)) in [key!("comparison-first"), key!("comparison-second")].into_iter().zip(results) {

@@ -7,7 +7,7 @@ use saylau_tally::text::Language;
 use saylau_i18n::citation::cited;
 use saylau_i18n::{Values, Words, tr, wording};
 use saylau_parliament::answers::put;
-use saylau_record::cell::defuse;
+use saylau_record::cell::escape;
 
 /// A candidate's name and the result of their eligibility check.
 pub type Examined = (String, Examination);
@@ -15,7 +15,7 @@ pub type Examined = (String, Examination);
 /// Renders each candidate's verdict with every unmet or unknown requirement, followed by a summary. Lines end with
 /// `\n`.
 pub fn render_eligibility(candidates: &[Examined], right: Right, on: Date, language: Language) -> String {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let mut text = String::new();
     let values = Values::default().text("date", words.date(on));
     put(&mut text, &words.say(&format!("eligibility-heading-{}", right.name()), &values));
@@ -48,11 +48,11 @@ fn verdict_key_prefix(right: Right) -> &'static str {
 ///
 /// Returns an error if a row cannot be written.
 pub fn eligibility_csv(candidates: &[Examined], language: Language) -> Result<Vec<u8>, csv::Error> {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let mut writer = csv::Writer::from_writer(Vec::new());
     writer.write_record(["candidate", "verdict", "provision", "reason"])?;
     for (name, examination) in candidates {
-        let name = defuse(name);
+        let name = escape(name);
         let verdict = examination.verdict.name();
         let steps = failed_checks(examination).map(|check| &check.step).chain(&examination.flags);
         let mut has_reason = false;
@@ -60,7 +60,7 @@ pub fn eligibility_csv(candidates: &[Examined], language: Language) -> Result<Ve
             has_reason = true;
             let provision = step.citation.to_string();
             let reason = wording::sentence(step, &words);
-            writer.write_record([&name, verdict, &provision, &defuse(&reason)])?;
+            writer.write_record([&name, verdict, &provision, &escape(&reason)])?;
         }
         if !has_reason {
             writer.write_record([&name, verdict, "", ""])?;

@@ -36,7 +36,7 @@ impl FindingMessage<'_> {
         let Some(station) = self.finding.station.as_ref().filter(|station| Some(station.as_str()) != file) else {
             return self.message.clone();
         };
-        let at = tr!(Words::of(language), "at-station", station = station.as_str());
+        let at = tr!(Words::new(language), "at-station", station = station.as_str());
         if self.message.to_lowercase().contains(&at.to_lowercase()) {
             return self.message.clone();
         }
@@ -72,7 +72,7 @@ pub fn finding_messages<'a>(
     election: Option<&Election>,
     language: Language,
 ) -> Vec<FindingMessage<'a>> {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let mut messages: Vec<FindingMessage> = findings
         .iter()
         .map(|finding| {
@@ -104,7 +104,7 @@ pub(crate) fn message<'a>(
 
 /// Returns the questions that the law leaves unresolved in a certification.
 pub fn open_questions(certification: &Certification, language: Language) -> Vec<OpenQuestion> {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let mut questions = Vec::new();
     for result in certification.results {
         for determination in &result.determinations {

@@ -117,14 +117,14 @@ fn distinct_flags(record: &Record, headline: &[String], words: &Words) -> Vec<St
 /// Summarises the numbers of errors, warnings and uncounted rows, or returns `None` if there are none.
 fn findings_summary(record: &Record, words: &Words) -> Option<String> {
     let describe = |key: &str, found: u64| (found > 0).then(|| words.say_number(key, "found", found));
-    let (blocking, accepted) = record.findings.of_severity(Severity::Blocking);
+    let (blocking, accepted) = record.findings.count_severity(Severity::Blocking);
     let blocking = blocking.saturating_sub(
         lookup::findings(record).filter(|finding| finding.is_caused_by(lookup::findings(record))).count() as u64,
     );
     let accepted = describe(key!("found-accepted"), accepted).map_or_default(|accepted| format!(" ({accepted})"));
     let found = [
         describe(key!("found-blocking"), blocking).map(|problems| problems + &accepted),
-        describe(key!("found-warning"), record.findings.of_severity(Severity::Warning).0),
+        describe(key!("found-warning"), record.findings.count_severity(Severity::Warning).0),
     ];
     let found: Vec<String> = found.into_iter().flatten().collect();
     let found =

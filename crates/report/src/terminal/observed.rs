@@ -13,7 +13,7 @@ use crate::view::titles;
 /// Renders the number of matching stations, each difference, the effect on the outcomes, and what could not be
 /// compared.
 pub fn render_observation(observation: &Observation, language: Language) -> String {
-    let words = &Words::of(language);
+    let words = &Words::new(language);
     let compared = [header_lines, difference_lines, outcome_lines].into_iter().filter(|_| !observation.is_empty());
     let paragraphs = compared.map(|lines| lines(observation, words)).chain([unmatched_lines(observation, words)]);
     paragraphs.filter(|lines| !lines.is_empty()).map(|lines| lines.join("\n") + "\n").collect::<Vec<_>>().join("\n")

@@ -21,7 +21,7 @@ pub fn proof_page(proof: &Proof, record: &Record) -> Result<Vec<u8>, Error> {
 
 /// Renders the figures that a valid proof establishes.
 pub fn render_proved(proof: &Proof, proved: &Proved, language: Language) -> String {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let count = proof.subject.count();
     let mut text = format!("{}\n", html::proof_heading(&proof.subject, &words));
     let mut line = |name: &str, number: u64| {
@@ -48,7 +48,7 @@ pub fn render_proved(proof: &Proof, proved: &Proved, language: Language) -> Stri
 
 /// Renders the reason why a proof is invalid.
 pub fn render_disproved(refusal: &Refusal, language: Language) -> String {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let at = |at: &At| match at {
         At::Subject => tr!(words, "proof-at-subject"),
         At::Step(number) => tr!(words, "proof-at-step", number = number.to_string()),

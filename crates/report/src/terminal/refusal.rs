@@ -62,7 +62,7 @@ pub fn render_refusal_with(
 /// Renders only the blocking findings, which may explain why an election could not be decided at all. Returns an empty
 /// string if there are none.
 pub fn render_doubts(certification: &Certification, language: Language, render_snippet: SnippetRenderer) -> String {
-    let (mut text, words) = (String::from("\n"), Words::of(language));
+    let (mut text, words) = (String::from("\n"), Words::new(language));
     write_findings(&mut text, certification, &words, render_snippet);
     let refusal = Refusal { certification, picture: render_snippet, is_drafted: false, reading: &[], next: None };
     text += &refusal.findings_advice(&words).unwrap_or_default();
@@ -87,7 +87,7 @@ pub struct Refusal<'a> {
 impl Refusal<'_> {
     /// Renders every reason, followed by advice. Returns an empty string if the election can be certified.
     pub fn text(&self, language: Language) -> String {
-        let (mut text, words) = (String::new(), &Words::of(language));
+        let (mut text, words) = (String::new(), &Words::new(language));
         if self.certification.can_be_certified() {
             return text;
         }
@@ -216,7 +216,7 @@ fn write_findings(text: &mut String, certification: &Certification, words: &Word
 
 /// Renders the warnings of a certification with their locations and advice. Returns an empty string if there are none.
 pub fn render_warnings(certification: &Certification, language: Language, render_snippet: SnippetRenderer) -> String {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let warnings: Vec<&Finding> =
         certification.findings.iter().filter(|finding| finding.severity == Severity::Warning).collect();
     if warnings.is_empty() {

@@ -11,14 +11,14 @@ use crate::terminal::summary::who_won;
 use crate::view::commission::signs_by_hand;
 use crate::view::{rounds, titles};
 use saylau_i18n::{Values, Words, key, tr};
-use saylau_record::known::Backing;
+use saylau_record::known::SignatureCount;
 use saylau_record::signatures::{FOLDER, Signatures, Standing};
 use saylau_record::signers::{commission_sha256, fingerprint_of};
 
 /// Renders what a member is about to sign: the outcome of each contest, and the digest to compare with the reviewed
 /// result.
 pub fn render_to_sign(to_sign: &ToSign, language: Language) -> String {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let record = to_sign.record();
     if let Some(audit) = to_sign.audit() {
         let text = format!("{}\n{}", tr!(words, "signatures-to-sign"), render_audit(record, audit, language));
@@ -47,7 +47,7 @@ fn format_digest(to_sign: &ToSign, words: &Words) -> String {
 
 /// Renders the new signatures and the list of everyone who has signed.
 pub fn render_signed(signed: &Signed, language: Language) -> String {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let mut text = String::new();
     for (member, file) in &signed.by {
         let opinion = file.extension().is_some_and(|extension| extension == "txt");
@@ -62,7 +62,7 @@ pub fn render_signed(signed: &Signed, language: Language) -> String {
 
 /// Renders the members and keys of a commission, and the digest to publish before the vote.
 pub fn render_commission(commission: &Commission, language: Language) -> String {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let mut text = format!("{}\n", commission.name.get(language));
     for member in &commission.members {
         let key = fingerprint_of(member).unwrap_or_else(|| tr!(words, "commission-no-key"));
@@ -80,7 +80,7 @@ fn write_digest(text: &mut String, commission: &Commission) {
 
 /// States whether enough members have signed, according to independently known keys (`backing`) or else to the result's
 /// own claim.
-pub(crate) fn sufficiency_text(signatures: &Signatures, backing: Option<Backing>, words: &Words) -> String {
+pub(crate) fn sufficiency_text(signatures: &Signatures, backing: Option<SignatureCount>, words: &Words) -> String {
     let claimed = signatures.backing();
     let (key, Some(counted)) = (match backing {
         None if signatures.commission.as_ref().is_some_and(signs_by_hand) => (key!("commission-by-hand"), claimed),

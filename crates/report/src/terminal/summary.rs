@@ -60,7 +60,7 @@ impl Summary {
         origin: Origin,
         steps: bool,
     ) -> Self {
-        let words = &Words::of(language);
+        let words = &Words::new(language);
         let (title, date) = (titles::election(&record.election, words), rounds::format_dates(record, words));
         let chamber = Chamber::new(record, words);
         let Headline { first, then, stand } = Headline::new(record, chamber.as_ref(), words);
@@ -75,7 +75,7 @@ impl Summary {
             figures.extend(steps::paragraphs(record, words));
         }
         figures.extend(Some(notes::flags(record, &headline, steps, words)).filter(|flags| !flags.is_empty()));
-        let state = State::of(record, signatures);
+        let state = State::new(record, signatures);
         let label = match (&state, law::edition_in_force(record)) {
             (State::OtherEdition { edition }, Some(day)) => tr!(words, "state-other-edition-than", name = edition, day),
             _ => status::label(record, &state, words),
@@ -104,7 +104,7 @@ impl Summary {
     /// Describes how much was counted, such as "500 ballots from 4 polling stations". If `are_stations` is `false`, the
     /// units are called places.
     pub fn counted(record: &Record, are_stations: bool, language: Language) -> String {
-        let words = &Words::of(language);
+        let words = &Words::new(language);
         let (first, second): (Vec<_>, Vec<_>) =
             record.election.contests.iter().partition(|contest| contest.first_round().is_none());
         let amount = |contests: &[&Contest]| {

@@ -14,7 +14,7 @@ use saylau_i18n::{Words, key, tr};
 /// Renders a verification: the verdict and any caveats, each failed check with its first difference, the outcome if all
 /// checks passed, and the signatures.
 pub fn render_verification(verification: &Verification, language: Language) -> String {
-    let words = Words::of(language);
+    let words = Words::new(language);
     let mut text = verdict(verification, &words).join("\n") + "\n";
     for check in &verification.checks {
         match check.status {
@@ -116,7 +116,7 @@ const TOO_FEW_SIGNATURES: &str = key!("failed-too-few");
 /// Returns the message key for a failed check. Too few signatures, or signatures by unknown keys, are reported
 /// differently from invalid ones.
 fn failure_key(check: &Check, verification: &Verification) -> String {
-    let are_valid = verification.signatures.as_ref().is_none_or(|signatures| signatures.first_wrong().is_none());
+    let are_valid = verification.signatures.as_ref().is_none_or(|signatures| signatures.first_invalid().is_none());
     let is_required = check.difference.as_ref().is_some_and(|difference| difference.file == check.kind.name());
     match check.kind {
         CheckKind::Signatures if are_valid && verification.backing.is_some() => TOO_FEW_SIGNATURES.to_owned(),

@@ -83,7 +83,7 @@ pub(super) fn check_sums(bytes: &[u8], counts: &[ContestCount], record: &Record)
         return json_difference("sums", &added, &record.sums);
     }
     match results_csv::write(record, counts) {
-        Ok(expected) => Difference::of_lines("results.csv", &expected, bytes),
+        Ok(expected) => Difference::from_lines("results.csv", &expected, bytes),
         Err(error) => Some(invalid_counts(&error.to_string())),
     }
 }
@@ -126,7 +126,7 @@ pub(crate) fn check_findings(
     (recorded, acceptances): (&FindingsRecord, &[Acceptance]),
     election: Option<&Election>,
 ) -> Option<Difference> {
-    if let Some(difference) = cell::misfit("findings.csv", &findings_csv::HEADER, bytes) {
+    if let Some(difference) = cell::find_violation("findings.csv", &findings_csv::HEADER, bytes) {
         return Some(difference);
     }
     let (counts, found) = match findings_csv::parse_counts(bytes, acceptances)
@@ -145,14 +145,14 @@ pub(crate) fn check_findings(
     match findings_csv::write(&recorded.listed, election) {
         // Another release may word the same findings differently.
         Ok(listed) if record.other_release().is_some() && findings_csv::eq_ignoring_messages(&found, &listed) => None,
-        Ok(listed) => Difference::of_lines("findings.csv", &listed, &found),
+        Ok(listed) => Difference::from_lines("findings.csv", &listed, &found),
         Err(error) => Some(file_difference("findings.csv", msg!("expected-record-remarks"), error.to_string())),
     }
 }
 
 /// Checks that `rejected.csv` contains the rows that were set aside and that every input row is accounted for.
 pub(crate) fn check_rejected(bytes: &[u8], rows_set_aside: u64, sources: &[Source]) -> Option<Difference> {
-    if let Some(difference) = cell::misfit("rejected.csv", &rejected_csv::HEADER, bytes) {
+    if let Some(difference) = cell::find_violation("rejected.csv", &rejected_csv::HEADER, bytes) {
         return Some(difference);
     }
     let found = match rejected_csv::rows(bytes) {
@@ -249,7 +249,7 @@ pub(super) fn check_certified(record: &Record) -> Option<Difference> {
     if record.provisional {
         return None;
     }
-    let (blocking, accepted) = record.findings.of_severity(Severity::Blocking);
+    let (blocking, accepted) = record.findings.count_severity(Severity::Blocking);
     if accepted < blocking {
         let found = msg!("unaccepted-error-count", open = blocking - accepted);
         return Some(difference("record.json", "findings.counts", msg!("expected-no-errors"), &found));
@@ -265,14 +265,14 @@ pub(super) fn check_certified(record: &Record) -> Option<Difference> {
 /// Decides the election again from the record's sums, using this program's own copy of the named edition.
 pub(super) fn check_outcomes(record: &Record, edition: &law::Edition) -> Option<Difference> {
     match law::decide_election(&record.election, &record.sums, &record.decisions, edition) {
-        Ok(rebuilt) if rebuilt == record.results => record.nearness_differs(edition),
+        Ok(rebuilt) if rebuilt == record.results => record.check_margins(edition),
         Ok(rebuilt) => json_difference("results", &rebuilt, &record.results),
         Err(error) => Some(difference("record.json", "results", error.to_string(), "outcomes")),
     }
 }
 
 fn check_outcome_csv(bytes: &[u8], record: &Record) -> Option<Difference> {
-    Difference::of_lines(outcome_csv::FILE, &outcome_csv(record).unwrap_or_default(), bytes)
+    Difference::from_lines(outcome_csv::FILE, &outcome_csv(record).unwrap_or_default(), bytes)
 }
 
 /// Returns the first difference in figures or outcomes between the recomputed result and one written by another
@@ -291,7 +291,7 @@ pub(super) fn check_figures(
             // The other release may have laid out the columns differently.
             let counts = results_csv::read(rebuilt.file("results.csv")?, rebuilt_record);
             match counts.and_then(|counts| results_csv::write(record, &counts).map_err(|error| error.to_string())) {
-                Ok(expected) => Difference::of_lines("results.csv", &expected, stored.file("results.csv")?),
+                Ok(expected) => Difference::from_lines("results.csv", &expected, stored.file("results.csv")?),
                 Err(reason) => Some(invalid_counts(&reason)),
             }
         })
@@ -316,7 +316,7 @@ pub(crate) fn check_same_inputs(recorded: &[Source], now: &[Source]) -> Option<D
 pub(crate) fn check_page(bytes: &[u8], rebuilt: Result<Vec<u8>, Error>, other_release: Option<&str>) -> CheckOutcome {
     match rebuilt {
         Ok(expected) if other_release.is_some() && expected != bytes => CheckOutcome::NotChecked,
-        Ok(expected) => Difference::of_lines("report.html", &expected, bytes).into(),
+        Ok(expected) => Difference::from_lines("report.html", &expected, bytes).into(),
         Err(error) => {
             CheckOutcome::Failed(file_difference("report.html", msg!("expected-rendered-page"), error.to_string()))
         }
@@ -326,7 +326,7 @@ pub(crate) fn check_page(bytes: &[u8], rebuilt: Result<Vec<u8>, Error>, other_re
 /// Checks that `verify.html` is the browser verifier of the release that wrote the result.
 pub(crate) fn check_browser_verifier(bytes: &[u8], other_release: Option<&str>) -> CheckOutcome {
     let Some(program) = other_release.filter(|_| bytes != BROWSER_VERIFIER.as_bytes()) else {
-        return Difference::of_lines("verify.html", BROWSER_VERIFIER.as_bytes(), bytes).into();
+        return Difference::from_lines("verify.html", BROWSER_VERIFIER.as_bytes(), bytes).into();
     };
     if saylau_record::release::is_later(program, PROGRAM) {
         return CheckOutcome::NotChecked;
@@ -344,7 +344,7 @@ pub(crate) fn check_browser_verifier(bytes: &[u8], other_release: Option<&str>) 
 
 /// Checks that `inputs.sha256` lists the record's sources.
 pub(crate) fn check_inputs_list(bytes: &[u8], sources: &[Source]) -> Option<Difference> {
-    Difference::of_lines("inputs.sha256", &digest::list_of(sources), bytes)
+    Difference::from_lines("inputs.sha256", &digest::list_sources(sources), bytes)
 }
 
 pub(crate) fn file_difference(file: &str, expected: impl ToMessage, found: impl ToMessage) -> Difference {

@@ -66,7 +66,7 @@ impl Unverified {
     /// # Errors
     ///
     /// Returns an error if the record needs a later release.
-    pub fn of_files(files: &BTreeMap<String, Vec<u8>>) -> Result<Self, Error> {
+    pub fn from_files(files: &BTreeMap<String, Vec<u8>>) -> Result<Self, Error> {
         StoredResult::from_files(files, &ELECTION).map(Self)
     }
 
@@ -126,11 +126,11 @@ pub(crate) fn verify_stored(
     let kinds: Vec<_> = CheckKind::OF_ELECTION.into_iter().filter(applies).collect();
     let mut verification =
         stored.run_checks(&kinds, rebuilt.as_ref(), |stored, kind, record| match (kind, &signatures) {
-            (CheckKind::Signatures, Some(signatures)) => Some(signatures.first_wrong().into()),
+            (CheckKind::Signatures, Some(signatures)) => Some(signatures.first_invalid().into()),
             (CheckKind::Page, _) => check_election_page(stored, record, &signed),
             _ => run_record_check(stored, kind, record),
         })?;
-    verification.state = stored.record().map(|record| State::of(record, signatures.as_ref()));
+    verification.state = stored.record().map(|record| State::new(record, signatures.as_ref()));
     verification.signatures = signatures;
     Ok(verification)
 }
@@ -158,7 +158,7 @@ fn check_election_page(stored: &StoredResult<Record>, record: &Record, signed: &
 
 impl Verifiable for Record {
     fn other_release(&self) -> Option<&str> {
-        self.renewed_from.as_ref().map(|_| self.program.as_str())
+        self.original_sha256.as_ref().map(|_| self.program.as_str())
     }
 
     fn outcome(&self, words: &Words) -> Vec<String> {

@@ -7,7 +7,7 @@ use saylau_record::bundle::{Bundle, Form, OUTPUTS, outputs};
 use saylau_record::difference::{Difference, difference};
 use saylau_record::error::Error;
 use saylau_record::left_behind::is_left_behind;
-use saylau_record::reading::{self, Stored, Unread};
+use saylau_record::reading::{self, ReadError, Stored};
 use saylau_record::record::Record;
 use saylau_record::release::PROGRAM;
 use saylau_record::result_file::result_file;
@@ -16,7 +16,7 @@ use saylau_record::{canonical, digest, results_csv};
 use saylau_tally::commission::Commission;
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::Election;
-use saylau_tally::text::{Language, Text, is_of_file_manager};
+use saylau_tally::text::{Language, Text, is_file_manager_name};
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::fs;
@@ -152,11 +152,11 @@ impl<R: Verifiable> StoredResult<R> {
             match (form.file(name), name.split_once('/')) {
                 (Some(file), _) => drop(files.insert(file, bytes.clone())),
                 (_, Some((signatures::FOLDER, name))) => signed.push((name, &bytes[..])),
-                _ if is_of_file_manager(name) => {}
+                _ if is_file_manager_name(name) => {}
                 _ => unexpected.push(name.clone()),
             }
         }
-        let signatures = (!signed.is_empty()).then(|| SignatureFiles::of_files(signed));
+        let signatures = (!signed.is_empty()).then(|| SignatureFiles::from_files(signed));
         Self::new(Path::new(""), form, files, unexpected, signatures)
     }
 
@@ -169,9 +169,9 @@ impl<R: Verifiable> StoredResult<R> {
     ) -> Result<Self, Error> {
         unexpected.sort();
         let record = match files.get(form.key_file).map(|bytes| read_record(bytes)) {
-            Some(Err(later @ Unread::Later(_))) => return Err(later.at(out.join(form.key_file))),
-            Some(Err(Unread::Misfit(misfit))) => Some(Err(misfit)),
-            Some(Err(Unread::Form(error))) => {
+            Some(Err(later @ ReadError::Later(_))) => return Err(later.at(out.join(form.key_file))),
+            Some(Err(ReadError::Misfit(find_violation))) => Some(Err(find_violation)),
+            Some(Err(ReadError::Form(error))) => {
                 Some(Err(file_difference(form.key_file, msg!("expected-record-format"), error.to_string())))
             }
             Some(Ok(record)) => Some(Ok(record)),
@@ -188,7 +188,7 @@ impl<R: Verifiable> StoredResult<R> {
             (files, _) => files.as_ref().unwrap_or(&none),
         };
         self.record()?;
-        Some(Signatures::of(files, self.file(self.form.key_file)?, commission))
+        Some(Signatures::new(files, self.file(self.form.key_file)?, commission))
     }
 
     /// Returns the record, if it is readable.
@@ -257,7 +257,7 @@ impl<R: Verifiable> StoredResult<R> {
         if let Some(later) = other_release.filter(|program| saylau_record::release::is_later(program, PROGRAM))
             && checks.iter().any(|check| check.status == Status::Failed)
         {
-            return Err(Unread::Later(later.to_owned()).at(self.out.join(self.form.key_file)));
+            return Err(ReadError::Later(later.to_owned()).at(self.out.join(self.form.key_file)));
         }
         Ok(Verification {
             checks,
@@ -279,7 +279,7 @@ impl<R: Verifiable> StoredResult<R> {
     }
 
     pub(super) fn check_file_names(&self) -> CheckOutcome {
-        let optional = self.form.sometimes.filter(|_| self.record().is_some_and(R::needs_optional_file));
+        let optional = self.form.optional_file.filter(|_| self.record().is_some_and(R::needs_optional_file));
         if let Some(missing) = self.form.files.iter().chain(&optional).find(|name| !self.files.contains_key(*name)) {
             return CheckOutcome::Failed(file_difference(missing, msg!("noun-file"), msg!("noun-nothing")));
         }
@@ -292,7 +292,7 @@ impl<R: Verifiable> StoredResult<R> {
     pub(super) fn outputs(&self) -> CheckOutcome {
         let Some(listed) = self.files.get(OUTPUTS) else { return CheckOutcome::NotChecked };
         let files: Vec<_> = self.files.iter().map(|(name, bytes)| (*name, bytes.clone())).collect();
-        Difference::of_lines(OUTPUTS, &outputs(&files), listed).into()
+        Difference::from_lines(OUTPUTS, &outputs(&files), listed).into()
     }
 
     /// Compares the digests of files with those in the record.
@@ -311,7 +311,7 @@ impl<R: Verifiable> StoredResult<R> {
     /// Returns the first difference from the recomputed result. The record is compared first, because it is the most
     /// informative.
     pub(super) fn compare_with(&self, rebuilt: &Bundle) -> Option<Difference> {
-        let others = self.form.files.iter().copied().chain(self.form.sometimes);
+        let others = self.form.files.iter().copied().chain(self.form.optional_file);
         let others = others.filter(|name| !["record.json", OUTPUTS].contains(name));
         let mut names = ["record.json"].into_iter().chain(others).chain([OUTPUTS]);
         names.find_map(|name| match (rebuilt.file(name), self.file(name)) {
@@ -320,7 +320,7 @@ impl<R: Verifiable> StoredResult<R> {
             (None, Some(_)) => Some(file_difference(name, msg!("noun-nothing"), msg!("noun-file"))),
             (Some(expected), Some(found)) => {
                 let difference = if name == "record.json" { record_difference(expected, found) } else { None };
-                difference.or_else(|| Difference::of_lines(name, expected, found))
+                difference.or_else(|| Difference::from_lines(name, expected, found))
             }
         })
     }
@@ -329,29 +329,30 @@ impl<R: Verifiable> StoredResult<R> {
 /// Returns the outcome lines of a record in all languages.
 pub(super) fn translated_outcome<R: Verifiable>(record: &R) -> Vec<Text> {
     let [kk, ru, en] =
-        [Language::Kazakh, Language::Russian, Language::English].map(|language| record.outcome(&Words::of(language)));
+        [Language::Kazakh, Language::Russian, Language::English].map(|language| record.outcome(&Words::new(language)));
     let lines = kk.into_iter().zip(ru).zip(en);
     lines.map(|((kk, ru), en)| Text { kk: Some(kk), ru: Some(ru), en: Some(en) }).collect()
 }
 
 /// Parses a record and checks that it is in canonical form.
-pub(super) fn read_record<R: Verifiable>(bytes: &[u8]) -> Result<R, Unread> {
+pub(super) fn read_record<R: Verifiable>(bytes: &[u8]) -> Result<R, ReadError> {
     let record: R = reading::read(bytes)?;
-    let found: Value = serde_json::from_slice(bytes).map_err(Unread::Form)?;
+    let found: Value = serde_json::from_slice(bytes).map_err(ReadError::Form)?;
     // Another release may write fields unknown to this one, but uses the same canonical form.
     let canonical = match record.other_release() {
         Some(_) => canonical::to_bytes(&found, R::FILE),
         None => canonical::to_bytes(&record, R::FILE),
     };
-    let canonical = canonical
-        .map_err(|error| Unread::Misfit(file_difference(R::FILE, msg!("expected-safe-numbers"), error.to_string())))?;
+    let canonical = canonical.map_err(|error| {
+        ReadError::Misfit(file_difference(R::FILE, msg!("expected-safe-numbers"), error.to_string()))
+    })?;
     let difference = match serde_json::from_slice(&canonical) {
-        Ok(expected) if expected != found => Difference::of_json(R::FILE, &expected, &found),
+        Ok(expected) if expected != found => Difference::from_json(R::FILE, &expected, &found),
         // The values are equal, so only whitespace, order or duplicate keys can differ.
-        _ => Difference::of_lines(R::FILE, &canonical, bytes)
+        _ => Difference::from_lines(R::FILE, &canonical, bytes)
             .map(|difference| Difference { at: msg!("expected-canonical-form"), ..difference }),
     };
-    difference.map_or(Ok(record), |difference| Err(Unread::Misfit(difference)))
+    difference.map_or(Ok(record), |difference| Err(ReadError::Misfit(difference)))
 }
 
 /// Returns the first difference between two records. Digests are compared last, because they are the least informative.
@@ -380,9 +381,9 @@ fn record_difference(expected: &[u8], found: &[u8]) -> Option<Difference> {
     for name in election_fields.into_iter().chain(vote_fields) {
         let take = |value: &mut Value| Value::from_iter([(name, value.get_mut(name).map(Value::take))]);
         let (expected, found) = (take(&mut expected), take(&mut found));
-        if let Some(difference) = Difference::of_json("record.json", &expected, &found) {
+        if let Some(difference) = Difference::from_json("record.json", &expected, &found) {
             return Some(difference);
         }
     }
-    Difference::of_json("record.json", &expected, &found)
+    Difference::from_json("record.json", &expected, &found)
 }

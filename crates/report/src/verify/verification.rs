@@ -6,7 +6,7 @@ use saylau_i18n::message::{Message, msg};
 use saylau_record::difference::{Difference, difference};
 use saylau_record::disclosure::Disclosed;
 use saylau_record::error::Error;
-use saylau_record::known::{Backing, Known};
+use saylau_record::known::{Known, SignatureCount};
 use saylau_record::signatures::{self, Signatures};
 use saylau_record::state::State;
 use saylau_tally::election::Election;
@@ -37,7 +37,7 @@ pub struct Verification {
     /// The signatures, if the record names a commission or the result is signed.
     pub signatures: Option<Signatures>,
     /// The signatures counted against an independently known commission, if one was supplied.
-    pub backing: Option<Backing>,
+    pub backing: Option<SignatureCount>,
     /// The election, if the result belongs to one and its record is readable.
     pub election: Option<Election>,
     /// The outcome according to the record, as lines of text, so that users need not trust the report page.
@@ -57,7 +57,7 @@ impl Verification {
 
     /// Fails the verification unless the result names an independently known commission and enough of its members have
     /// signed. The name alone proves nothing, since anyone can copy a published commission into a result.
-    pub fn hold_against(&mut self, known: &Known) {
+    pub fn compare_with(&mut self, known: &Known) {
         let backing = match &self.election {
             Some(election) => known.backing(self.signatures.as_ref().unwrap_or(&Signatures::default()), election),
             // A parliamentary vote has no commission.
@@ -74,7 +74,7 @@ impl Verification {
         }
     }
 
-    /// Fails the verification if the commission passed to [`hold_against`](Self::hold_against) does not have exactly
+    /// Fails the verification if the commission passed to [`compare_with`](Self::compare_with) does not have exactly
     /// `members` members.
     pub fn require_members(&mut self, members: u64) {
         if let Some(backing) = self.backing.take_if(|backing| backing.members != members) {
@@ -94,7 +94,7 @@ impl Verification {
     pub fn require_signatures(&mut self) {
         let shortfall = match self.backing {
             Some(backing) if backing.suffices() => return,
-            Some(Backing { signed, must_sign, .. }) => {
+            Some(SignatureCount { signed, must_sign, .. }) => {
                 difference(signatures::FOLDER, "", msg!("expected-signature-count", must_sign), signed.to_string())
             }
             None => {

@@ -148,7 +148,7 @@ impl Chamber {
         let (mut won, open, vacant) = tally_seats(record, &settled, words)?;
         let filled: u64 = won.values().map(SeatTally::seats).sum();
         // Attribute no seats while anything is unresolved.
-        if matches!(State::of(record, None), State::Counting(_) | State::Open) {
+        if matches!(State::new(record, None), State::Counting(_) | State::Open) {
             won.clear();
         }
         let not_stated = won.remove(&Holder::NotStated);

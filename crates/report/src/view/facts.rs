@@ -63,7 +63,7 @@ pub(crate) fn contest_facts(record: &Record, contest: &Contest, turnout: Option<
 
 /// Returns the numbers of assumptions and warnings, omitting zeros.
 pub(crate) fn caveat_counts(record: &Record, assumptions: usize, words: &Words) -> Vec<Fact> {
-    let warnings = record.findings.of_severity(Severity::Warning).0;
+    let warnings = record.findings.count_severity(Severity::Warning).0;
     let found = [(key!("fact-assumptions"), assumptions as u64), (key!("fact-warnings"), warnings)];
     found.into_iter().filter(|(_, found)| *found > 0).map(|(key, found)| Fact::from_number(key, found, words)).collect()
 }

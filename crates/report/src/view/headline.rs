@@ -60,7 +60,7 @@ impl Headline {
         let body = chamber.filter(|chamber| chamber.is_of_many && chamber.kind != ContestKind::Senate);
         let last: Vec<_> =
             contests.iter().flat_map(|(contest, result)| last_rounds(record, contest, result, &seconds)).collect();
-        let is_whole_part = record.election.part.is_some() && !matches!(State::of(record, None), State::Counting(_));
+        let is_whole_part = record.election.part.is_some() && !matches!(State::new(record, None), State::Counting(_));
         let headline = match (body, &last[..]) {
             _ if is_whole_part => Self::plain(tr!(words, "outcome-figures")),
             (Some(chamber), _) => chamber_headline(record, chamber, words),
@@ -73,7 +73,7 @@ impl Headline {
         };
         // An unresolved finding may change the figures, and with them the winner.
         let decided = !last.iter().any(|(_, determination)| is_open(determination));
-        if State::of(record, None) == State::Open && decided {
+        if State::new(record, None) == State::Open && decided {
             return Self {
                 first: tr!(words, "headline-open"),
                 then: None,
@@ -156,7 +156,7 @@ fn chamber_headline(record: &Record, chamber: &Chamber, words: &Words) -> Headli
         _ => key!("headline-deputies-elected"),
     };
     let filled = words.say(filled, &values(chamber.filled));
-    if matches!(State::of(record, None), State::Counting(_)) {
+    if matches!(State::new(record, None), State::Counting(_)) {
         return counting_headline((chamber.filled > 0).then_some(filled), words);
     }
     let first = match chamber.parties.as_slice() {

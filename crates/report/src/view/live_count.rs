@@ -73,7 +73,7 @@ pub struct RaceLine {
 /// Returns a race for every constituency of a record. `findings` must be the complete list, since a record keeps only
 /// the first findings.
 pub fn races(record: &Record, findings: &[Finding], language: Language) -> Vec<Race> {
-    let words = &Words::of(language);
+    let words = &Words::new(language);
     let expected: Vec<Expected> =
         record.election.contests.iter().map(|entry| expected_stations(record, entry, findings)).collect();
     let certain = |edition: &Edition| certainty(&record.election, &record.sums, &record.results, &expected, edition);

@@ -34,7 +34,7 @@ pub(crate) fn progress(progress: Progress, words: &Words) -> String {
 
 /// Returns the banner printed on every sheet of a result that is not final.
 pub(crate) fn banner(record: &Record, words: &Words) -> Option<String> {
-    let state = State::of(record, None);
+    let state = State::new(record, None);
     (!state.is_final()).then(|| label(record, &state, words))
 }
 
@@ -62,7 +62,7 @@ pub(crate) fn coverage_note(record: &Record, words: &Words) -> Option<String> {
 /// Returns a sentence for each reason why the result is unresolved.
 pub(crate) fn reasons(record: &Record, words: &Words) -> Vec<String> {
     let mut reasons = Vec::new();
-    let (blocking, accepted) = record.findings.of_severity(Severity::Blocking);
+    let (blocking, accepted) = record.findings.count_severity(Severity::Blocking);
     let open = blocking.saturating_sub(accepted);
     if open > 0 {
         reasons.push(tr!(words, "reason-findings", findings = open));

@@ -18,7 +18,7 @@ fn is_placeholder(title: &Text, id: &Id) -> bool {
 
 /// Evaluates `title` in all three languages.
 pub(crate) fn in_all_languages(title: impl Fn(&Words) -> String) -> Text {
-    let [kk, ru, en] = Language::ALL.map(|language| Some(title(&Words::of(language))));
+    let [kk, ru, en] = Language::ALL.map(|language| Some(title(&Words::new(language))));
     Text { kk, ru, en }
 }
 

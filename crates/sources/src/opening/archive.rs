@@ -11,7 +11,7 @@ use flate2::Crc;
 use flate2::bufread::DeflateDecoder;
 use saylau_i18n::message::{ToMessage, msg};
 use saylau_tally::finding::ReadAs;
-use saylau_tally::text::is_of_file_manager;
+use saylau_tally::text::is_file_manager_name;
 use zip::{CompressionMethod, ZipArchive};
 
 use super::bounded::Bounded;
@@ -265,7 +265,7 @@ fn is_selected(member: &str, wanted: &OpenSettings) -> bool {
 /// Returns whether a member is metadata added by the archiver.
 fn is_metadata(member: &str) -> bool {
     let file = member.rsplit('/').next().unwrap_or(member);
-    member.starts_with("__MACOSX/") || is_of_file_manager(file)
+    member.starts_with("__MACOSX/") || is_file_manager_name(file)
 }
 
 /// The compressed bytes of a member.

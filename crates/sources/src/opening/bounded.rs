@@ -38,7 +38,7 @@ pub(super) fn limit_exceeded(most: u64) -> io::Error {
 
 /// Returns the error for a stream with an endless row.
 pub(crate) fn row_too_long() -> io::Error {
-    let message = msg!("row-too-long", limit = super::MOST_TEXT);
+    let message = msg!("row-too-long", limit = super::MAX_TEXT_BYTES);
     stream_error(ErrorKind::TooLarge, message, msg!("hint-close-quote"))
 }
 
@@ -53,6 +53,7 @@ pub(crate) fn too_large(name: &str, most: u64) -> Error {
 
 #[cfg(test)]
 mod tests {
+
     use saylau_testing::Like;
 
     use super::*;

@@ -44,9 +44,9 @@ use crate::input::{Entry, InputPath, Seekable};
 pub(crate) use crate::opening::workbook::text::reference;
 
 /// The default limit on the text of a file that is held in memory.
-pub const MOST_TEXT: u64 = 512 << 20;
+pub const MAX_TEXT_BYTES: u64 = 512 << 20;
 
-/// The maximum compression ratio of a streamed file. [`MOST_TEXT`] bytes are always allowed.
+/// The maximum compression ratio of a streamed file. [`MAX_TEXT_BYTES`] bytes are always allowed.
 const MAX_RATIO: u64 = 250;
 
 /// The number of bytes used to detect the encoding.
@@ -73,7 +73,7 @@ pub struct OpenSettings {
     pub sheet: Option<String>,
     /// The delimiter used when a sheet is converted to text.
     pub delimiter: u8,
-    /// The maximum size of the text. Defaults to `MOST_TEXT` or a multiple of the file's length.
+    /// The maximum size of the text. Defaults to `MAX_TEXT_BYTES` or a multiple of the file's length.
     pub max_bytes: Option<u64>,
 }
 
@@ -94,7 +94,7 @@ impl Default for OpenSettings {
 impl OpenSettings {
     /// Returns the limit on a text that is held in memory.
     pub(crate) fn max_text_bytes(&self) -> u64 {
-        self.max_bytes.unwrap_or(MOST_TEXT)
+        self.max_bytes.unwrap_or(MAX_TEXT_BYTES)
     }
 
     /// Returns these settings with that limit applied to streams too.
@@ -383,7 +383,7 @@ fn check_gzip_size(name: &str, mut raw: &mut dyn Seekable, most: u64) -> Result<
 
 /// Returns the limit on the text of a file of this length.
 fn text_limit(length: u64, wanted: &OpenSettings) -> u64 {
-    wanted.max_bytes.unwrap_or_else(|| length.saturating_mul(MAX_RATIO).max(MOST_TEXT))
+    wanted.max_bytes.unwrap_or_else(|| length.saturating_mul(MAX_RATIO).max(MAX_TEXT_BYTES))
 }
 
 /// Fails if a member or sheet is requested from a file that has none.

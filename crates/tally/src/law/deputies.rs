@@ -24,7 +24,7 @@ pub enum Seating {
 
 impl Seating {
     /// Returns the rule for a kind of contest under the edition that came into force on `edition_from`.
-    pub fn of(kind: &ContestKind, edition_from: Date) -> Self {
+    pub fn new(kind: &ContestKind, edition_from: Date) -> Self {
         match kind {
             // Law on Elections, Art. 97-1(4), as amended on 14 April 2004.
             ContestKind::MajilisList if edition_from == date(2004, 4, 14) => Self::ListOrder,
@@ -113,7 +113,7 @@ impl ListDeputies {
     pub fn all(election: &Election, edition_from: Date, results: &[ContestResult], lists: &[PartyList]) -> Vec<Self> {
         let mut all = Vec::new();
         for (contest, result) in election.contests.iter().zip(results).filter(|_| !lists.is_empty()) {
-            let seating = Seating::of(&contest.kind, edition_from);
+            let seating = Seating::new(&contest.kind, edition_from);
             for determination in &result.determinations {
                 let Outcome::Seats { seats, .. } = &determination.outcome else { continue };
                 let won = seats.iter().filter(|won| won.seats > 0);

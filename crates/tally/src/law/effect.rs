@@ -116,7 +116,7 @@ fn replay_corrections(
     for (index, correction) in corrections.iter().enumerate() {
         correction.apply(election, &mut sums)?;
         // The figures between two corrections of the same batch were never official.
-        if corrections.get(index + 1).is_some_and(|next| next.is_of_one_act_with(correction)) {
+        if corrections.get(index + 1).is_some_and(|next| next.is_same_batch(correction)) {
             changed.push(Vec::new());
             continue;
         }

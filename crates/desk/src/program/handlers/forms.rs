@@ -160,7 +160,7 @@ impl Submission<'_> {
             if !errors.is_empty() {
                 return unprocessable(views::setup(&self.context(), errors));
             }
-            let files = election(form, words)?.files_signed_by(&signatories(form));
+            let files = election(form, words)?.files(&signatories(form));
             match folder::load_from_texts(&files) {
                 Ok(definition) => {
                     let errors = unsupported_contests(&definition.election, form, words);

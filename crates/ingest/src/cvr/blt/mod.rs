@@ -10,7 +10,7 @@ mod tokens;
 use std::collections::BTreeSet;
 
 use saylau_i18n::message::{Message, msg};
-use saylau_sources::error::{Error, ErrorKind, Spot};
+use saylau_sources::error::{Error, ErrorKind, Location};
 use saylau_sources::records::Record;
 use saylau_sources::sheet::{RowPlace, Shape, Sheet};
 
@@ -94,7 +94,7 @@ pub(crate) fn read(path: &str, bytes: &[u8], sink: &mut dyn BallotSink) -> Resul
         Error::new(ErrorKind::Syntax, path, msg!("blt-names-not-utf8")).help(msg!("hint-specify-encoding"))
     })?;
     let to_error = |(token, what, help): SyntaxError| {
-        let spot = Spot::in_text(text, token.start..token.start + token.text.len());
+        let spot = Location::in_text(text, token.start..token.start + token.text.len());
         Error::new(ErrorKind::Syntax, path, what).spot(spot).help(help)
     };
     let mut tokens = Tokens::new(text);

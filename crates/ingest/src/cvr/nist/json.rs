@@ -50,10 +50,10 @@ impl<'de> Visitor<'de> for ReportVisitor<'_> {
                     map.next_value::<Vec<Election>>()?.into_iter().for_each(|one| definitions.add_election(one));
                 }
                 "Party" => {
-                    definitions.names.extend(map.next_value::<Vec<Named>>()?.into_iter().filter_map(Named::into_entry))
+                    definitions.names.extend(map.next_value::<Vec<Named>>()?.into_iter().filter_map(Named::into_entry));
                 }
                 "GpUnit" => {
-                    definitions.units.extend(map.next_value::<Vec<Named>>()?.into_iter().filter_map(Named::into_entry))
+                    definitions.units.extend(map.next_value::<Vec<Named>>()?.into_iter().filter_map(Named::into_entry));
                 }
                 "CVR" if definitions.has_records => return Err(A::Error::custom("`CVR` stands twice")),
                 "CVR" => {

@@ -343,7 +343,7 @@ impl<'a> CvrCounter<'a> {
             let mut within = Vec::new();
             match identified_by {
                 IdentifiedBy::Number => {
-                    extend_key(&mut within, ballot.row, self.columns.as_ref().map_or(&[], |columns| &columns.within))
+                    extend_key(&mut within, ballot.row, self.columns.as_ref().map_or(&[], |columns| &columns.within));
                 }
                 IdentifiedBy::Voter(_) => within.push(0xfe),
             }

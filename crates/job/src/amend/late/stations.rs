@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use saylau_i18n::message::msg;
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, Argument, ImportError, Question, files};
-use saylau_sources::folder::is_meant;
+use saylau_sources::folder::matches_pattern;
 use saylau_tally::annulment::Area;
 use saylau_tally::count::StationCount;
 use saylau_tally::finding::{Code, Finding, Severity};
@@ -69,7 +69,8 @@ fn drop_placeholders(text: &mut ElectionText, findings: &[Finding], contest: &Id
     }
     for source in counted_sources(text, contest) {
         let patterns = items(source.get("files").and_then(Item::as_value));
-        let reads = |file: &str| patterns.iter().filter_map(Value::as_str).any(|pattern| is_meant(pattern, file));
+        let reads =
+            |file: &str| patterns.iter().filter_map(Value::as_str).any(|pattern| matches_pattern(pattern, file));
         let stations: BTreeSet<&Id> =
             by_file.iter().filter(|(file, _)| reads(file)).flat_map(|(_, stations)| stations).copied().collect();
         if !stations.is_empty() {

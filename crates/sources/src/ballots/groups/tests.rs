@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
+use saylau_testing::is_exhaustive;
 
 use super::*;
 use crate::ballots::Scanner;
@@ -40,7 +41,7 @@ fn csv_file() -> impl Strategy<Value = String> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 300, rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig { cases: if is_exhaustive() { 300 } else { 100 }, rng_seed: RngSeed::Fixed(7), failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
     fn groups_and_duplicates_match_reference(
@@ -191,7 +192,7 @@ mod differential {
     use proptest::sample::select;
     use proptest::test_runner::RngSeed;
 
-    use super::{Grouping, group};
+    use super::{Grouping, group, is_exhaustive};
     use crate::ballots::{Input, Scanner, Settings};
 
     /// Fragments for building malformed files in which most rows are almost valid.
@@ -276,7 +277,11 @@ mod differential {
 
     /// Returns the number of test cases, which `PROPTEST_CASES` overrides.
     fn case_count() -> u32 {
-        std::env::var("PROPTEST_CASES").ok().and_then(|cases| cases.parse().ok()).unwrap_or(512)
+        std::env::var("PROPTEST_CASES").ok().and_then(|cases| cases.parse().ok()).unwrap_or(if is_exhaustive() {
+            512
+        } else {
+            128
+        })
     }
 
     proptest! {

@@ -180,7 +180,7 @@ fn checked_content<'b>(
         _ if taken.is_checked => {}
         Format::Xlsx | Format::Ods => check_unpacked_size(name, &content, most)?,
         Format::Xlsb => {
-            check_unpacked_size(name, &content, most).and_then(|()| xlsb::check_name_formulas(name, &content))?
+            check_unpacked_size(name, &content, most).and_then(|()| xlsb::check_name_formulas(name, &content))?;
         }
     }
     taken.is_checked = true;
