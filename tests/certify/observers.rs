@@ -71,14 +71,22 @@ fn different_winner_and_uncompared_rows_are_reported() {
 fn uncompared_figures_are_not_reported_as_equal() {
     let dir = certified(THREE, PRESIDENT);
     for (table, agreeing, reason) in [
-        ("station,Ash,Elmm\n1,300,980\n2,250,260\n", "0 of 2", "@observed-unknown-names(list=Elmm)"),
-        ("station,Ash,Elm\n1,300,280\n9,100,720\n", "1 of 2", "@observed-unknown-stations(all=1, list=9)"),
-        ("station,on_list,Ash,Elm\n1,900,300,280\n2,800,250,260\n", "0 of 2", "@observed-unknown-accounts()"),
+        ("station,Ash,Elmm\n1,300,980\n2,250,260\n", "agreeing=0, stations=2", "@observed-unknown-names(list=Elmm)"),
+        (
+            "station,Ash,Elm\n1,300,280\n9,100,720\n",
+            "agreeing=1, stations=2",
+            "@observed-unknown-stations(all=1, list=9)",
+        ),
+        (
+            "station,on_list,Ash,Elm\n1,900,300,280\n2,800,250,260\n",
+            "agreeing=0, stations=2",
+            "@observed-unknown-accounts()",
+        ),
     ] {
         let found = diff(&dir, table, &[], 1);
         assert_eq!((&found["equal"], &found["changes_outcome"]), (&json!(false), &Value::Null), "{table}");
         let text = dir.run("diff out seen.csv", &[]).stdout;
-        assert!(text.contains(&format!("Stations that agree: {agreeing}.")) && text.contains_like(reason), "{text}");
+        assert!(text.contains_like(format!("@observed-agree({agreeing})")) && text.contains_like(reason), "{text}");
     }
     diff(&dir, "station,Ash,Elmm\n1,300,280\n2,250,260\n", &["--same", "Elmm=Elm"], 0);
     assert_eq!(diff(&dir, &THREE.replace("250", "2x0"), &[], 2)["equal"], false);

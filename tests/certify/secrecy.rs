@@ -58,7 +58,7 @@ fn library_and_page_merge_small_station() {
     dir.save("t.csv", STATIONS).stdout(&format!("tally t.csv {CLUB} --page merged.html"));
     dir.stdout(&format!("tally t.csv {CLUB} --page open.html --no-merge-small"));
     assert!(dir.read("open.html").contains_like("@finding-few-ballots(ballots=1, ballots-plural=one)"));
-    assert!(!dir.read("merged.html").contains("The row has 1 ballot"));
+    assert!(!dir.read("merged.html").contains_like("@finding-few-ballots(ballots=1)"));
     assert_ne!(dir.read("merged.html"), dir.read("open.html"));
 }
 

@@ -62,7 +62,7 @@ fn files_are_written_if_printing_fails() {
         // A command that prints nothing cannot fail to print.
         let silent = run.status.success() && stderr.is_empty();
         assert!(
-            silent || run.status.code() == Some(4) && stderr.contains("was written, but"),
+            silent || run.status.code() == Some(4) && stderr.contains_like("@print-failed-after-write()"),
             "{}: {stderr}",
             run.status
         );

@@ -255,7 +255,7 @@ fn reports_missing_or_ambiguous_subject() {
     let sample = constituencies();
     let all = Wanted { contest: Some(count_with_distinct_papers(&sample).contest.clone()), ..Wanted::default() };
     let error = Fixture::new(&sample).prove(&all).unwrap_err().to_string();
-    assert!(error.contains("select one with --contest and --constituency"), "{error}");
+    assert!(error.contains_like("@result-row-ambiguous()"), "{error}");
 }
 
 #[test]
