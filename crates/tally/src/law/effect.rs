@@ -18,7 +18,7 @@ pub struct Effect {
     pub sums: Vec<ContestSums>,
     /// The results before the first correction, or `None` if those sums cannot be decided.
     pub results: Option<Vec<ContestResult>>,
-    /// The outcomes changed by each correction. The changes of a [batch](Correction::is_of_one_act_with) are attributed
+    /// The outcomes changed by each correction. The changes of a [batch](Correction::is_same_batch) are attributed
     /// to its last correction.
     pub changed: Vec<Vec<ChangedOutcome>>,
 }
