@@ -215,7 +215,7 @@ fn three_contests_are_counted_together() {
     // The quota is 9.9 votes. A has 6 full quotas, and B has 3 and the larger remainder.
     assert_in_order(
         &both[0].get("/count").body,
-        &["@outcome-seats(list=A (6) and B (4))", "@outcome-elected(options=A and C, options-plural=other)"],
+        &["@outcome-seats(list=A[..](6) and B[..](4))", "@outcome-elected(options=A and C, options-plural=other)"],
     );
     assert!(!both[0].get("/count").body.contains("election.toml"));
     let page = both[0].get("/stations");
