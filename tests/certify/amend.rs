@@ -243,10 +243,7 @@ fn corrections_can_resolve_total_mismatch() {
             .contains("1,280")
     );
     dir.stdout("verify o --inputs o-election");
-    assert!(
-        !dir.read("o/findings.csv").contains("isn't the sum")
-            && !dir.read("o/findings.csv").contains("the places make")
-    );
+    assert!(!dir.read("o/findings.csv").contains("total-not-of-rows"));
 
     // An election stored without the key keeps its finding.
     dir.save("o-election/election.toml", dir.read("o-election/election.toml").replace("settle_totals = true", ""));

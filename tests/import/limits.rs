@@ -21,7 +21,11 @@ fn very_long_word_is_a_question() {
     let mut text = "ballot,station,choice\n".to_owned();
     (1..=60).for_each(|ballot| writeln!(text, "{ballot},North,{}", ["Ben", "Ann", "Ann"][ballot % 3]).unwrap());
     let run = tally(&format!("{text}61,North,{}\n", "x".repeat(200_000)), &["--candidates=Ann,Ben"]);
-    assert!(run.code == Some(2) && run.stderr.contains("votes.csv:62: What is “xxx"), "{:.300}", run.stderr);
+    assert!(
+        run.code == Some(2) && run.stderr.contains_like("votes.csv:62: @ask-not-on-ballot(written=xxx[..])"),
+        "{:.300}",
+        run.stderr
+    );
 }
 
 #[test]

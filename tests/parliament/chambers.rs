@@ -7,7 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use crate::program::{Run, fixtures, saylau};
-use saylau_testing::Like;
+use saylau_testing::{Like, assert_in_order};
 use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
@@ -295,11 +295,8 @@ fn absences_are_summed_across_lists() {
     };
     let run = saylau(arguments(&lists));
     assert_eq!(run.code, Some(0), "{}{}", run.stdout, run.stderr);
-    let (more, fewer) = run.stdout.split_once("Absent, not more than three times:").expect(&run.stdout);
-    assert!(
-        more.contains("Ким Анна: 4") && fewer.contains("Ли Олег: 3") && !run.stdout.contains("Ахметов"),
-        "{more}{fewer}"
-    );
+    assert_in_order(&run.stdout, &["Ким Анна: 4", "@absences-fewer()", "Ли Олег: 3"]);
+    assert!(!run.stdout.contains("Ахметов"), "{}", run.stdout);
     let no_roll = saylau(["absences", &lists[0], "--body", "senate"]);
     assert!(no_roll.code == Some(2) && no_roll.stderr.contains_like("@vote-list-needs-roll()"), "{}", no_roll.stderr);
     let undated = saylau(["absences", lists[0].split_once('=').unwrap().1]);

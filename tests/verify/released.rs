@@ -107,7 +107,7 @@ fn released_results_audits_and_proofs_verify() {
         hold(result, &saylau(["page".as_ref(), result.as_os_str()]));
         let run = verify(result, &[]);
         hold(result, &run);
-        assert!(!run.stdout.contains("not checked"), "{}", run.stdout);
+        assert!(!run.stdout.contains_like("@check-not-checked()"), "{}", run.stdout);
     }
     for audit in find(folder.path(), "audit.json") {
         hold(&audit, &saylau(["verify".as_ref(), audit.parent().unwrap().as_os_str()]));

@@ -54,7 +54,10 @@ fn partial_count_shows_leader_but_no_seats() {
     );
     assert!(text.contains_like("@headline-leading(option=Otan)") && text.contains("2,883,706"), "{text}");
     assert!(
-        !text.contains("The seats go") && !text.contains("%  7 seats") && !text.contains_like("@step-quota()"),
+        !text.contains_like("@outcome-seats()")
+            && !text.contains_like("@outcome-seats-vacant()")
+            && !text.contains("%  7 seats")
+            && !text.contains_like("@step-quota()"),
         "{text}"
     );
     // Another 200,000 ballots for other lists would drop AIST to 6.78 per cent and cost it its seat.
