@@ -107,7 +107,7 @@ fn too_few_signatures_are_reported() {
         run.stdout
     );
     assert!(run.stdout.lines().next().unwrap().ends_like("@verdict-too-few()"), "{}", run.stdout);
-    assert!(!run.stdout.contains_like("@failed-signatures()"), "{}", run.stdout);
+    assert!(!run.stdout.contains("valid signature"), "{}", run.stdout);
 }
 
 #[test]

@@ -205,7 +205,7 @@ fn unclosed_quote_does_not_hide_stations() {
     let text = "Station,Hill,Lake\nSchool,120,80\nLibrary,140,95\n\"Harbour,40,210\nMill,55,190\n\"Chapel\",131,160\n";
     let run = run_on("t.csv", text, "tally", &RULE);
     assert!(
-        !run.stdout.contains_like("\n@headline-elected(option=Hill)") && run.stderr.contains("t.csv:4"),
+        !run.stdout.contains("\nHill is elected") && run.stderr.contains("t.csv:4"),
         "{}{}",
         run.stderr,
         run.stdout

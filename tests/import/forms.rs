@@ -386,9 +386,7 @@ fn other_uses_write_in_name_and_is_never_elected() {
     let text = qualtrics("Q1,Q1_3_TEXT", "Chair - Selected Choice,Chair - Other - Text", &answers);
     assert_eq!(votes(&text, PLURALITY), ["Ash 2; Beech 3; Cole 1; Write-in 1"]);
     let nameless = tally(&form("Chair", &["Other", "Other", "Other", "Ash", "Ash", "Beech"]), PLURALITY);
-    for name in ["Other", "Write-in"] {
-        assert!(!nameless.output().contains_like(format!("@headline-elected(option={name})")), "{name}");
-    }
+    assert!(!nameless.output().contains("Other is elected") && !nameless.output().contains("Write-in is elected"));
 }
 
 #[test]

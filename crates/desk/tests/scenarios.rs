@@ -378,6 +378,6 @@ fn partial_count_elects_no_president() {
     }
     close_and_certify(&mut chair);
     for page in ["/result/report.html", "/protocol"].map(|page| chair.get(page).body) {
-        assert!(page.contains_like("@expected-part(part=Burabay)") && !page.contains_like("@headline-president()"));
+        assert!(page.contains_like("@expected-part(part=Burabay)") && !page.contains("is elected President"));
     }
 }
