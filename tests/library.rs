@@ -345,8 +345,7 @@ fn library_supports_every_election_option() {
     let about_output = ["out", "steps", "key", "scanner", "json", "lang"];
     let command = saylau_cli::command_line();
     let options = command.find_subcommand("certify").unwrap().get_arguments().filter_map(|option| option.get_long());
-    // `--reading` was removed, and is declared only to name its replacement.
-    for option in options.filter(|option| !about_output.contains(option) && *option != "reading") {
+    for option in options.filter(|option| !about_output.contains(option)) {
         let error = president().option(option, "1").certify().unwrap_err().to_string();
         assert!(!error.contains_like("@unknown-option()"), "{error}");
     }

@@ -753,10 +753,3 @@ fn unknown_edition_or_article_lists_valid_ones() {
     assert!(run.stderr.contains("1998"), "{}", run.stderr);
     assert_eq!(spawn(["law", "999(9)"]).code, Some(2));
 }
-
-#[test]
-fn removed_reading_option_names_its_replacement() {
-    let run = spawn(["tally", "votes.csv", "--reading", "2"]);
-    assert_eq!(run.code, Some(2));
-    assert!(run.stderr.contains("--column"), "{}", run.stderr);
-}

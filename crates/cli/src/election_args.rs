@@ -93,23 +93,6 @@ pub(crate) struct ColumnArgs {
     /// value=VALUE; repeatable
     #[arg(long, value_name = "WHAT", allow_hyphen_values = true)]
     pub(crate) confirm: Vec<String>,
-    /// Removed; the error names its replacement
-    #[arg(id = "reading", long, hide = true, value_parser = RemovedReading)]
-    _reading: Option<String>,
-}
-
-/// Rejects `--reading`, which the answers of release 0.6 proposed.
-#[derive(Clone)]
-struct RemovedReading;
-
-impl clap::builder::TypedValueParser for RemovedReading {
-    type Value = String;
-
-    fn parse_ref(&self, _: &clap::Command, _: Option<&clap::Arg>, _: &std::ffi::OsStr) -> Result<String, clap::Error> {
-        let message =
-            "--reading was removed; state the columns instead, as in --column station=1 --column option=2-5\n";
-        Err(clap::Error::raw(clap::error::ErrorKind::UnknownArgument, message))
-    }
 }
 
 fn parse_filter(text: &str) -> Result<String, &'static str> {

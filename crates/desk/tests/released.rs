@@ -57,7 +57,7 @@ fn released_folder(release: &str) -> tempfile::TempDir {
 
 #[test]
 fn released_results_can_be_shown_and_replaced() {
-    for release in ["f5c453a", "a50d1edf"] {
+    for release in ["f5c453a", "a50d1edf", "0.7.0"] {
         let folder = released_folder(release);
         let desk = Desk::start(folder.path(), "0");
         let mut chair = desk.browser(&desk.code);
