@@ -54,7 +54,7 @@ export async function verified({ page, work, saylau, expect, same, until, quiet,
   const words = Saylau.WORDS.en;
   const good = (found, how) => {
     same([found.verdict, found.failed], [words.verdict.held, []], `${how}: the verdict`);
-    expect(found.checks.includes("4 members have signed, and 4 must") && found.says.includes("Otan — 7"), `${how}: signatures and seats are said: ${found.summary}`);
+    expect(found.checks.includes("4 members have signed, and 4 must") && found.summary.includes("Otan — 7") && found.summary.includes(words.verdict.pageUnchecked), `${how}: signatures and seats are said: ${found.summary}`);
     quiet(page, how);
   };
   good(await drop(out), "a folder that is dropped");
@@ -117,6 +117,19 @@ export async function verified({ page, work, saylau, expect, same, until, quiet,
   await enter(roots[0].sha256);
   await page.drop(proof, signature);
   same([await tone(), (await said()).verdict], ["open", words.verdict.incomplete], "a file beside a proof is not checked");
+
+  // A report with another winner or other votes, and a list of checksums to match.
+  const report = readFileSync(join(out, "report.html"), "utf8"), votes = /class="number cast">\d/;
+  for (const [name, forged] of [["winner", report.replaceAll("Otan", "Asar")], ["votes", report.replace(votes, "$&0")]]) {
+    const list = readFileSync(join(out, "outputs.sha256"), "utf8").replace(...[report, forged].map(text => Saylau.sha256(Buffer.from(text))));
+    const folder = write(join(work, "forged"), new Map([...filesOf(out), ["report.html", forged], ["outputs.sha256", list]]));
+    await open("en");
+    await enter(digest);
+    await page.drop(folder);
+    same([await tone(), (await said()).failed], ["bad", [words.reasons.report]], `a forged report: ${name}`);
+    expect((await said()).says.includes("Otan — 7"), "the outcome of the record is shown");
+  }
+  await picture(page, "verify-forged-report");
 
   // One thing wrong.
   const changes = CHANGES.filter(change => MOVED.includes(change.name));

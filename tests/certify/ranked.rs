@@ -132,17 +132,17 @@ fn duplicate_ballot_transfers_no_vote() {
         writeln!(table, "{number},North,{ranks}").unwrap();
     }
     let folder = Folder::with(&[("cvr.csv", &(table + "21,North,Cedar,Ash\n"))]);
-    assert_eq!(
-        folder.summary(&format!("@cvr.csv {RUNOFF}"))["results"][1]["tally"],
-        json!({ "Ash": "10", "Birch": "11" })
-    );
+    let run = folder.run(&format!("tally @cvr.csv {RUNOFF} --format rctab"));
+    let summary: serde_json::Value = serde_json::from_str(&run.stdout).unwrap();
+    assert_eq!((run.code, &summary["results"][1]["tally"]), (Some(3), &json!({ "Ash": "10", "Birch": "11" })));
 }
 
 #[test]
 fn tie_suggests_lot_and_lot_requires_tie() {
     let folder = Folder::with_runoff(|toml| toml);
     let tally = format!("tally @ballots.csv {RUNOFF}");
-    assert!(folder.output(&tally).trim_end().ends_with("--date 2024-06-09 --lot NAME"));
+    let tied = folder.run(&tally);
+    assert!(tied.code == Some(3) && tied.stdout.trim_end().ends_with("--date 2024-06-09 --lot NAME"));
     folder.assert_fails(&format!("{tally} --lot Fir --format rctab"), 3, "@draw-lot-elimination(names=Cedar; Dogwood)");
     assert_eq!(folder.run(&format!("{tally} --format rctab")).stdout, "");
     assert!(

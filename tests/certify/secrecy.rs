@@ -16,14 +16,14 @@ const CORRECTIONS: &str = "date,author,reason,station,figure,old,new\n";
 
 impl Workdir {
     /// Returns the names of the station rows in a result.
-    fn station_rows(&self, result: &str) -> Vec<String> {
+    pub(super) fn station_rows(&self, result: &str) -> Vec<String> {
         let table = self.read(&format!("{result}/results.csv"));
         let rows = table.lines().map(|line| line.split(',').collect::<Vec<_>>());
         rows.filter(|cells| cells[1] == "station").map(|cells| cells[4].to_owned()).collect()
     }
 
     /// Returns `true` if any file of a result contains `text`.
-    fn publishes(&self, result: &str, text: &str) -> bool {
+    pub(super) fn publishes(&self, result: &str, text: &str) -> bool {
         let mut files = fs::read_dir(self.path().join(result)).unwrap().map(|entry| entry.unwrap().path());
         files.any(|file| fs::read_to_string(file).is_ok_and(|contents| contents.contains(text)))
     }
@@ -222,4 +222,54 @@ fn election_folder_that_names_voters_is_private() {
     dir.stdout("certify t.csv --rule majority --date 2024-06-09 --out r");
     dir.stdout("certify r-election --second-round v.csv --second-date 2024-06-23 --out r");
     assert!(is_private("r-election") && !dir.publishes("r", &sha256(ANSWERS.as_bytes())));
+}
+
+#[test]
+fn limit_counts_ballots_and_not_their_weights() {
+    let large = "Hall,Ann,yes,10\nHall,Bo,no,12\nHall,Cy,yes,9\nYard,Di,yes,7\nYard,Ed,no,8\nYard,Fay,no,4\n";
+    for (annex, options, rows) in [
+        ("Annex,Gus,yes,31\nAnnex,Hal,no,50\n", "", &["Annex+Hall", "Yard"][..]),
+        ("Annex,Gus,yes,31\nAnnex,Hal,no,50\nAnnex,Ida,no,3\n", "", &["Annex", "Hall", "Yard"]),
+        ("Annex,Gus,no,31\nAnnex,Hal,no,50\nAnnex,Gus,yes,31\n", "--keep last", &["Annex+Hall", "Yard"]),
+        ("Annex,Gus,yes,31\nAnnex,Hal,no,50\nAnnex,Ida,no,3\n", "--skip voter=Ida", &["Annex+Hall", "Yard"]),
+    ] {
+        let here = Workdir::new();
+        here.save("votes.csv", format!("station,voter,choice,weight\n{large}{annex}"));
+        here.certify(&format!("votes.csv --rule question --date 2024-06-09 {options}"), &[]);
+        assert_eq!(here.station_rows("out"), rows, "{annex} {options}");
+        here.stdout("verify out --inputs out-election");
+    }
+}
+
+#[test]
+fn filter_does_not_name_a_voter() {
+    let here = Workdir::new();
+    let rows = "a@club.example,Ann Ash,cast,Ash\nb@club.example,Bo Birch,cast,Elm\nc@club.example,Cy Oak,cast,Ash\n";
+    here.save("votes.csv", format!("email,Sender,status,choice\n{rows}d@club.example,Di Fir,void,Ash\n"));
+    for filter in
+        ["--skip=email=b@club.example", "--only=email=a@club.example,c@club.example", "--skip=Sender=Bo Birch"]
+    {
+        here.certify(&format!("votes.csv {CLUB} --column none=2 --skip status=void"), &[filter]);
+        assert!(!here.publishes("out", "club.example") && !here.publishes("out", "Birch"), "{filter}");
+        assert!(here.publishes("out", "status=void"));
+        here.remove_result();
+    }
+}
+
+#[test]
+fn unused_column_that_identifies_people_withholds_the_digest() {
+    for (header, cells, is_private) in [
+        ("Submitted by", ["ann", "bo", "cy"], true),
+        ("Phone", ["+7 701 111 2233", "+7 701 111 2234", "+7 702 111 2299"], true),
+        ("Kontakt", ["a@club.example", "b@club.example", "c@club.example"], true),
+        ("Wer", ["Ann Ash", "Bo Birch", "Cy Oak"], true),
+        ("Scanner", ["left", "left", "right"], false),
+    ] {
+        let here = Workdir::new();
+        let [first, second, third] = cells;
+        let text = format!("{header},choice\n{first},Ash\n{second},Elm\n{third},Ash\n");
+        here.save("votes.csv", &text).certify(&format!("votes.csv {CLUB} --column none=1"), &[]);
+        assert_eq!(here.publishes("out", &sha256(text.as_bytes())), !is_private, "{header}");
+        assert_eq!(here.read("out-election/election.toml").contains("names_voters = true"), is_private, "{header}");
+    }
 }

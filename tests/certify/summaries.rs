@@ -265,7 +265,8 @@ fn one_problem_gives_one_leading_message() {
     let refused = dir.run("certify a.csv --kind president --date 1999-01-10", &[]).stderr;
     assert!(refused.starts_like("error[votes-not-a-number]: @finding-votes-not-a-number(cell=5O)\n"), "{refused}");
     assert!(!refused.contains("Line 3"), "{refused}");
-    let counted = dir.output("tally a.csv --kind president --law 1998");
+    let counted = dir.run("tally a.csv --kind president --law 1998", &[]);
+    let counted = counted.stderr + &counted.stdout;
     assert!(counted.matches("error[").count() == 1 && counted.contains("Found 1 error."), "{counted}");
 
     dir.save("b.csv", "Precinct,Ash,Elm\n1,,950\n2,1240,1130\n3,1402,777\n");

@@ -36,9 +36,18 @@ fn names_in(folder: &Path) -> BTreeSet<String> {
     fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().file_name().into_string().unwrap()).collect()
 }
 
-/// Runs the example of a check with further options.
+/// Runs the commands of a check's example in a copy of its folder, the last one with further options.
 fn run(check: Check, options: &[&str]) -> Run {
-    saylau_in(folder(check), command(check).split_whitespace().skip(1).chain(options.iter().copied()))
+    let (copy, commands) = (tempfile::tempdir().unwrap(), command(check));
+    for name in names_in(&folder(check)) {
+        fs::copy(folder(check).join(&name), copy.path().join(name)).unwrap();
+    }
+    let mut commands: Vec<_> = commands.lines().map(|line| line.split_whitespace().skip(1)).collect();
+    let last = commands.pop().unwrap();
+    for earlier in commands {
+        assert_eq!(saylau_in(&copy, earlier).code, Some(0));
+    }
+    saylau_in(&copy, last.chain(options.iter().copied()))
 }
 
 /// Returns the questions of an example, as `--message-format json` prints them.
@@ -94,7 +103,8 @@ fn page_is_up_to_date() {
             let text = fs::read_to_string(folder(check).join(file)).unwrap();
             let _ = writeln!(page, "$ cat {file}\n{}", text.trim_end());
         }
-        let _ = writeln!(page, "$ {}{}```", command(check), run(check, &[]).stderr);
+        let commands = command(check).trim_end().replace('\n', "\n$ ");
+        let _ = writeln!(page, "$ {commands}\n{}```", run(check, &[]).stderr);
     }
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("docs/reference/reading-checks.md");
     if std::env::var_os("SAYLAU_BLESS").is_some() {

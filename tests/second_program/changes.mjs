@@ -29,7 +29,9 @@ export class Result {
     for (const [member, name] of [["findings_csv", "findings.csv"], ["inputs_sha256", "inputs.sha256"], ["rejected_csv", "rejected.csv"], ["results_csv", "results.csv"]]) record.digests[member] = sha256(files.get(name));
     record.edition.sha256 = sha256(utf8(canonical(record.edition.parameters)));
     if (roots && record.roots) { try { record.roots = Saylau.rootsOf(files, record); } catch { /* Rows that no tree can be made of keep the old root. */ } }
-    files.set("record.json", utf8(canonical(record)));
+    const [before, after] = [files.get("record.json"), utf8(canonical(record))];
+    files.set("record.json", after);
+    files.set("report.html", utf8(text(files.get("report.html")).replaceAll(sha256(before), sha256(after))));
     try { files.set("outcome.csv", utf8(`${Saylau.outcomeTable(record).join("\n")}\n`)); } catch { /* A malformed record keeps the old table. */ }
     return this.list();
   }

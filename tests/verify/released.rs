@@ -6,19 +6,22 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use saylau_record::digest::sha256;
+use saylau_report::Fault;
 use saylau_tally::election::Election;
 use saylau_testing::{Like, stride};
 use serde_json::Value;
 use tempfile::TempDir;
 
-use crate::program::{Run, fixtures, saylau};
+use crate::program::{Run, fixtures, saylau, saylau_in};
 
 /// Copies `part` of `fixtures/released/`, which may be `""` for all of it. Each result gets the `verify.html` of its
 /// release.
 pub(super) fn released(part: &str) -> TempDir {
     let folder = tempfile::tempdir().unwrap();
     copy(&fixtures().join("released").join(part), &folder.path().join(part));
-    for record in records(folder.path()) {
+    for record in
+        find(folder.path(), "record.json").iter().filter(|record| record.with_file_name("report.html").exists())
+    {
         let result = record.parent().unwrap();
         let release = result.ancestors().find(|folder| folder.join("verify.html").is_file()).unwrap();
         fs::copy(release.join("verify.html"), result.join("verify.html")).unwrap();
@@ -46,10 +49,11 @@ fn find(folder: &Path, name: &str) -> Vec<PathBuf> {
     paths.into_iter().flat_map(below).filter(|path| path.ends_with(name)).collect()
 }
 
-/// Returns the records of all results, except those that are inputs of an election folder.
+/// Returns the records of all right results, except those that are inputs of an election folder.
 fn records(folder: &Path) -> Vec<PathBuf> {
     let mut records = find(folder, "record.json");
     records.retain(|record| !record.ancestors().any(|folder| folder.ends_with("election/below")));
+    records.retain(|record| !record.to_string_lossy().contains("faulty-"));
     records
 }
 
@@ -119,6 +123,48 @@ fn released_results_audits_and_proofs_verify() {
     assert!(opened > 90 / stride(5), "only {opened} were opened");
     let why = "Where a page of this version differs, it is released: raise the version (CONTRIBUTING.md, To release).";
     assert!(wrong.is_empty(), "{}\n{why}", wrong.join("\n"));
+}
+
+/// The right outcome of the result in `0.7.0/faulty-CODE`, for the code of each fault.
+const RIGHT_OUTCOMES: [(&str, &str); 2] = [
+    // Elm has the votes of sumaya@, summer@ and cy@, and Ash has two.
+    ("ballots-taken-for-totals", "@headline-elected(option=Elm)"),
+    // Marsh has 270 of 9,120 votes and misses 5 %. Sainte-Laguë gives Hill, with 4,050 against 4,800, 14 of 30 seats.
+    ("list-share-of-ballots", "Hill\u{a0}— 14"),
+];
+
+#[test]
+fn wrong_result_is_unaltered_and_fails_with_the_right_outcome() {
+    assert_eq!(RIGHT_OUTCOMES.map(|(code, _)| code), Fault::ALL.map(Fault::code));
+    let (folder, changelog) = (released("0.7.0"), include_str!("../../CHANGELOG.md"));
+    for (code, outcome) in RIGHT_OUTCOMES {
+        assert!(changelog.contains(&format!("| `{code}` |")), "{code} is not in the changelog");
+        let result = folder.path().join(format!("0.7.0/faulty-{code}/result"));
+        let run = verify(&result, &[]);
+        assert_eq!(run.code, Some(1), "{}{}", run.stdout, run.stderr);
+        assert!(run.stdout.starts_like("@verdict-wrong(program=saylau 0.7.0)"), "{}", run.stdout);
+        assert!(run.stdout.contains_like(format!("@fault-{code}()")), "{}", run.stdout);
+        assert!(run.stdout.contains_like(outcome), "{}", run.stdout);
+        let json: Value = serde_json::from_str(&verify(&result, &["--json"]).stdout).unwrap();
+        assert_eq!((&json["passed"], &json["fault"]["code"]), (&false.into(), &code.into()));
+
+        // Only dropped ballots need the inputs.
+        let alone = saylau(["verify".as_ref(), result.as_os_str()]);
+        assert_eq!(alone.code, Some(i32::from(code != "ballots-taken-for-totals")), "{}", alone.stdout);
+
+        let (election, again) = (inputs(&result), result.with_file_name("again"));
+        let run = run_ok(["certify".as_ref(), election.as_os_str(), "--out".as_ref(), again.as_os_str()]);
+        assert!(run.stdout.contains_like(outcome), "{}", run.stdout);
+        assert!(verify(&result, &[]).stdout.starts_like("@verdict-wrong()"));
+    }
+}
+
+#[test]
+fn altered_wrong_result_is_not_called_unaltered() {
+    let folder = released("0.7.0");
+    let result = folder.path().join("0.7.0/faulty-ballots-taken-for-totals/result");
+    edit(&inputs(&result).join("s.csv"), "bo@example.org,1", "bo@example.org,2");
+    assert!(verify(&result, &[]).stdout.starts_like("@verdict-failed()"));
 }
 
 #[test]
@@ -201,6 +247,32 @@ fn tampering_with_released_result_is_detected() {
             assert!(!run.stdout.contains("wins"), "what a record says that does not hold is not repeated");
         }
     }
+}
+
+#[test]
+fn result_of_another_release_must_have_the_status_that_its_inputs_give() {
+    let scratch = tempfile::tempdir().unwrap();
+    fs::write(scratch.path().join("votes.csv"), "station,Ash,Elm,invalid\n1,500,480,10\n").unwrap();
+    let run = |line: &str| saylau_in(&scratch, line.split(' '));
+    let certify = "certify votes.csv --kind president --date 2005-12-04";
+    assert_eq!(run(&format!("{certify} --expect ballots=9000 --provisional --out true")).code, Some(0));
+    assert_eq!(run(&format!("{certify} --out forged")).code, Some(0));
+    // The final result claims the inputs of the provisional one, and an earlier release.
+    let [forged, genuine] = ["forged", "true"].map(|name| scratch.path().join(name));
+    let json = |result: &Path| serde_json::from_slice::<Value>(&fs::read(result.join("record.json")).unwrap()).unwrap();
+    let (old, mut record) = (fs::read(forged.join("record.json")).unwrap(), json(&forged));
+    (record["sources"], record["program"]) = (json(&genuine)["sources"].take(), "saylau 0.7.0".into());
+    fs::write(forged.join("record.json"), saylau_record::canonical::to_bytes(&record, "record.json").unwrap()).unwrap();
+    reseal(&forged, "record.json", &old);
+    for (name, from) in [("inputs.sha256", genuine), ("verify.html", fixtures().join("released/0.7.0"))] {
+        let (old, old_record) = (fs::read(forged.join(name)).unwrap(), fs::read(forged.join("record.json")).unwrap());
+        fs::copy(from.join(name), forged.join(name)).unwrap();
+        reseal(&forged, name, &old);
+        reseal(&forged, "record.json", &old_record);
+    }
+    assert_eq!(run("verify forged").code, Some(0), "{}", run("verify forged").stdout);
+    let refused = run("verify forged --inputs true-election");
+    assert!(refused.code == Some(1) && refused.stdout.contains("blocking"), "{}", refused.stdout);
 }
 
 #[test]
@@ -312,7 +384,10 @@ fn released_json_keys_are_still_present() {
             // A file without rows is a question, and this is its answer.
             let call = call.replace("south.csv", "south.csv --skip file=south.csv");
             let call = call.replace(" --reading 1", "");
-            let now: Value = serde_json::from_str(&run_ok(call.split(' ').skip(1).map(in_folder)).stdout).unwrap();
+            // Some of the files have a row that is not counted, which gives exit code 3.
+            let run = saylau(call.split(' ').skip(1).map(in_folder));
+            assert!(matches!(run.code, Some(0 | 3)), "{call}: {}", run.stderr);
+            let now: Value = serde_json::from_str(&run.stdout).unwrap();
             let then: Value = serde_json::from_slice(&fs::read(folder.join(printed)).unwrap()).unwrap();
             let mut lost: Vec<String> = keys(&then, "").difference(&keys(&now, "")).cloned().collect();
             // Documented headers are no assumption, and an empty list shows no keys of its entries.

@@ -19,6 +19,7 @@ use crate::exit::{Exit, Failure};
 use crate::limits::max_bytes;
 use crate::options::WithOptions;
 use crate::output::print_json_or;
+use saylau_ingest::region_count_on;
 use saylau_job::{Chamber as Seats, Deputy, Election, Input, Race};
 
 const EXAMPLE: &str = "\
@@ -129,7 +130,9 @@ fn compose(arguments: &Arguments, seats: &Seats) -> Result<(Chamber, Composition
                 colleges.iter().map(|race| [std::slice::from_ref(&race.determination)]).collect();
             let races: Vec<&[&[Determination]]> = races.iter().map(|rounds| &rounds[..]).collect();
             let regions = regions(seats, &colleges, arguments.sitting);
-            Ok((Chamber::Senate, senate_of_elections(seats.edition, &regions, &races, arguments.appointed)?))
+            let all = colleges.iter().map(|race| race.date).max().and_then(region_count_on).unwrap_or(0);
+            let others = vec![arguments.sitting; all.saturating_sub(regions.len())];
+            Ok((Chamber::Senate, senate_of_elections(seats.edition, (&regions, &others), &races, arguments.appointed)?))
         }
         (true, true) => Err(msg!("no-deputies-elected").into()),
         (false, false) => Err(msg!("election-of-both-chambers").into()),

@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use saylau_i18n::message::{Message, ToMessage, msg};
 pub(crate) use saylau_job::Error as Failure;
 use saylau_sources::error::Error as InputError;
-use saylau_tally::text::Language;
+use saylau_tally::text::{Language, visible_lines};
 use serde_json::{Value, json};
 
 use crate::messages::{error_json, failure_findings};
@@ -95,7 +95,7 @@ impl Exit {
 pub(crate) fn failure_text(failure: &Failure, language: Language) -> String {
     let error = match failure.cause().downcast_ref::<InputError>() {
         Some(error) => error.render_in(use_colour(stderr()), language),
-        None => msg!("error-prefix", message = failure.message()).get(language).to_owned(),
+        None => visible_lines(msg!("error-prefix", message = failure.message()).get(language)),
     };
     failure_findings(failure, language).0 + &error
 }

@@ -69,7 +69,7 @@ use clap::{ArgMatches, CommandFactory, FromArgMatches, ValueEnum};
 use saylau_i18n::message::Message;
 use saylau_report::shell_word;
 use saylau_tally::Rule;
-use saylau_tally::text::Language;
+use saylau_tally::text::{Language, visible};
 
 pub use crate::arguments::command_line;
 use crate::arguments::{Arguments, Command, Lang};
@@ -112,6 +112,7 @@ fn attempt(arguments: &[OsString]) -> Attempt {
     let (language, arguments) = match parsed {
         Ok(parsed) => parsed,
         Err(mut error) => {
+            escape_arguments(&mut error);
             suggest_tally(&mut error);
             suggest_subcommand(&mut error);
             describe_rules(&mut error);
@@ -140,6 +141,16 @@ fn attempt(arguments: &[OsString]) -> Attempt {
             }
             let questions = if may_prompt { questions.to_vec() } else { Vec::new() };
             Attempt { exit: Exit::from_failure(&failure), language, questions }
+        }
+    }
+}
+
+/// Escapes the control characters of the arguments that `error` repeats.
+fn escape_arguments(error: &mut clap::Error) {
+    for kind in [ContextKind::InvalidValue, ContextKind::InvalidArg, ContextKind::InvalidSubcommand] {
+        if let Some(ContextValue::String(text)) = error.get(kind) {
+            let text = visible(text).into_owned();
+            error.insert(kind, ContextValue::String(text));
         }
     }
 }

@@ -23,7 +23,7 @@ The page prints from any browser: the figures, corrections, accepted findings an
 member to sign on, and annexes. If members also sign with keys (`saylau sign`), print after that. A result that does \
 not verify is not printed.
 
---pdf writes the same text (docs/guides/protocol.md). It needs a program installed with `--features full`.";
+--pdf, or an --out that ends in .pdf, writes the same text as a PDF (docs/guides/protocol.md). It needs a program installed with `--features full`.";
 
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLE)]
@@ -61,10 +61,8 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
         return Err(msg!("path-is-folder", file = file.display()).into());
     }
     OutputKind::Protocol.check_overwrite(&file)?;
-    let bytes = match &arguments.pdf {
-        Some(_) => render_pdf(arguments)?,
-        None => protocol_page(&arguments.result, arguments.lang.into())?,
-    };
+    let is_pdf = arguments.pdf.is_some() || file.extension().is_some_and(|end| end.eq_ignore_ascii_case("pdf"));
+    let bytes = if is_pdf { render_pdf(arguments)? } else { protocol_page(&arguments.result, arguments.lang.into())? };
     put_files(&[(&file, &bytes)])?;
     report_paths(&[file], arguments.json)
 }

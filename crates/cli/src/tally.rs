@@ -117,11 +117,15 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
         MessageFormat::Json => print_row_findings(&loaded.findings, &loaded.set_aside, words.language(), format)?,
     }
     let decided = decided?;
-    // With a rule, the outcome itself reports that the election is undecided.
-    if decided.is_none() && has_unread_rows(&loaded) {
+    let has_unread_rows = has_unread_rows(&loaded);
+    // With a rule, the outcome says what is missing from the figures.
+    if has_unread_rows && decided.is_none() {
         return Ok(Exit::Undecided);
     }
-    let (mut out, mut exit) = (stdout(), Exit::Success);
+    let summaries = decided.as_ref().map_or_default(|decided| rctab_summaries(decided.record()));
+    // An unfinished ranked count has no summary.
+    let exit = if has_unread_rows || summaries.contains(&None) { Exit::Undecided } else { Exit::Success };
+    let mut out = stdout();
     // Beside data for other programs, the outcome goes to stderr.
     let eprint_outcome = |decided| eprint(&outcome.render(decided, None, *lang));
     match (output_format, &decided) {
@@ -141,13 +145,9 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
             out.flush()?;
             eprint_outcome(decided)?;
         }
-        (Format::Rctab, Some(decided)) => match &rctab_summaries(decided.record())[..] {
+        (Format::Rctab, Some(decided)) => match &summaries[..] {
             [Some(summary)] => writeln!(out, "{summary:#}")?,
-            // An unfinished count has no summary.
-            [None] => {
-                eprint_outcome(decided)?;
-                exit = Exit::Undecided;
-            }
+            [None] => eprint_outcome(decided)?,
             _ => return Err(msg!("rctab-needs-single-count").into()),
         },
         (Format::Outcome | Format::Rctab, None) => {}

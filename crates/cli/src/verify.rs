@@ -185,6 +185,7 @@ fn to_json(verification: &Verification, ignored: &[String], changed_since: &[Str
         "passed": verification.passed(),
         "provisional": verification.provisional,
         "counts_copy": verification.counts_copy,
+        "fault": verification.wrong.as_ref().map(|wrong| json!({ "code": wrong.fault.code(), "outcome": wrong.outcome })),
         "record_sha256": verification.record_sha256,
         "checks": verification.checks.iter().map(check).collect::<Vec<_>>(),
         "not_read": ignored,

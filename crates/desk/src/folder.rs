@@ -11,7 +11,7 @@ use csv::StringRecord;
 use jiff::civil::Date;
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_ingest::{load, load_files};
-use saylau_job::{lapse_warning, snapshot_folder};
+use saylau_job::{lapse_warning, snapshot_folder, to_csv};
 use saylau_record::put_files::put_files;
 use saylau_sources::folder::Folder;
 use saylau_tally::count::{Account, ContestCount};
@@ -19,6 +19,7 @@ use saylau_tally::election::{Contest, Election};
 use saylau_tally::law::{Edition, standing_decisions};
 use saylau_tally::outcome::{DecisionKind, RecordedDecision};
 use saylau_tally::replacement::EarlierResults;
+use saylau_tally::text::escape_cell;
 use saylau_tally::text::{Id, Language, Text};
 
 use crate::night::{Definition, ElectionNight, Figures, SheetId, Station, Status};
@@ -137,7 +138,7 @@ fn read_table(
 ) -> Result<(StringRecord, impl Iterator<Item = Result<StringRecord, FolderError>> + use<>), FolderError> {
     let owned = path.to_owned();
     let read_error = move |error: csv::Error| FolderError::Read { path: owned.clone(), source: error.into() };
-    let mut table = csv::Reader::from_path(path).map_err(&read_error)?;
+    let mut table = csv::ReaderBuilder::new().trim(csv::Trim::All).from_path(path).map_err(&read_error)?;
     let header = table.headers().map_err(&read_error)?.clone();
     Ok((header, table.into_records().map(move |row| row.map_err(&read_error))))
 }
@@ -222,7 +223,7 @@ fn register(path: &Path, definition: &Definition, night: &ElectionNight) -> Resu
         };
         rows.push(header.iter().map(cell).collect());
     }
-    Ok(csv_text(&Vec::from_iter(&header), rows))
+    Ok(to_csv(&Vec::from_iter(&header), rows))
 }
 
 /// Returns a contest's counted protocols as CSV, one row per station, without typists or times.
@@ -241,7 +242,7 @@ fn table(contest: &Contest, definition: &Definition, night: &ElectionNight) -> S
         let figures = columns.iter().map(|line| figures.get(*line).map_or_default(ToString::to_string));
         [sheet.station.to_string()].into_iter().chain(figures).collect::<Vec<_>>()
     };
-    csv_text(&[&["station"], columns.as_slice()].concat(), rows.map(row))
+    to_csv(&[&["station"], columns.as_slice()].concat(), rows.map(row))
 }
 
 /// Returns the confirmed corrections as CSV, in order.
@@ -266,7 +267,7 @@ fn corrections(definition: &Definition, night: &ElectionNight) -> String {
             constituency.map_or_default(ToString::to_string),
         ]
     });
-    csv_text(&header, rows)
+    to_csv(&header, rows.map(|row| row.into_iter().map(|cell| escape_cell(&cell).into_owned())))
 }
 
 /// Returns `toml` with the replaced result at the top, and the acceptances and decisions in the desk's part. A decision
@@ -329,16 +330,6 @@ fn updated_manifest(
         let _ = writeln!(text, "\n{below}");
     }
     text
-}
-
-fn csv_text(header: &[&str], rows: impl IntoIterator<Item = Vec<String>>) -> String {
-    let mut writer = csv::Writer::from_writer(Vec::new());
-    // Writing to memory cannot fail, and every row is as long as the header.
-    let _ = writer.write_record(header);
-    for row in rows {
-        let _ = writer.write_record(row);
-    }
-    String::from_utf8(writer.into_inner().unwrap_or_default()).unwrap_or_default()
 }
 
 #[cfg(test)]

@@ -13,7 +13,7 @@ pub(crate) fn set_up_small(desk: &Desk, kind: &str, ballot: &str, stations: &str
     set_up_with(desk, &setup_fields(kind, ballot, stations))
 }
 
-fn set_up_with(desk: &Desk, form: &[(&str, &str)]) -> [Browser; 2] {
+pub(crate) fn set_up_with(desk: &Desk, form: &[(&str, &str)]) -> [Browser; 2] {
     let mut chair = desk.browser(&desk.code);
     let done = chair.post("/begin", &[form, &[("checked", "yes")]].concat());
     assert_eq!(done.status, 303, "{}", done.body);

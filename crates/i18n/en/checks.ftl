@@ -22,6 +22,7 @@ check-signatures = every file in signatures/ is a valid signature or opinion on 
 check-inputs = the inputs give this result, byte for byte
 check-same-figures = the inputs are the same files and give the same figures and outcomes
 check-former = the earlier results match the recorded chain of replacements
+check-faults = no known fault of its release affects the result
 check-audited = this is the audited result, and it verifies
 check-audit = draws, risk and conclusion follow from the result, the seed and the counts
 
@@ -47,6 +48,7 @@ failed-too-few = too few members of the commission have signed
 failed-commission = nothing shows that the result comes from the trusted commission
 failed-inputs = the inputs give a different result
 failed-former = the earlier results do not match this one
+failed-faults = the release that wrote the result got it wrong
 failed-audited = the audited result is a different one, or does not verify
 failed-audit = draws, risk or conclusion do not follow from the result, the seed and the counts
 failed-not-made = a required check could not run
@@ -64,6 +66,7 @@ verdict-failed = The result is NOT verified. { $failed } { $failed-plural ->
         [one] check
        *[other] checks
     } failed.
+verdict-wrong = The result is NOT verified. It is unaltered, but { $program } got it wrong.
 verdict-too-few = No check found a difference, but too few members have signed: the result is NOT certified.
 
 standing-page-not-compared = The result was written by another version, { $program }, so its page was not compared. The outcome is shown below; saylau page regenerates the page.
@@ -72,3 +75,7 @@ standing-provisional = The result is provisional, not certified.
 standing-what-if = It is a what-if under the version “{ $name }” of the law, not the one in force on the day of voting, and is not certified.
 standing-own-rule = Decided by the organizers’ own rule, not by the law of Kazakhstan: { $contests }.
 standing-replaces = It replaces the result { $sha256 }; saylau diff shows what changed.
+fault-right-outcome = The right outcome:
+fault-remedy = Certify the election folder again with this release.
+fault-ballots-taken-for-totals = Ballots were taken for rows of totals and not counted, because they began with letters such as “sum” or “total”.
+fault-list-share-of-ballots = The votes of each list were divided by the number of ballots, although each voter had several votes.

@@ -36,6 +36,10 @@ need-amends-constitution = Specify whether the question amends the Constitution 
 duplicate-input-name = two inputs are called { $path }; give each a unique name
 secrecy-late-protocol = its protocol arrived after the neighbouring stations were published, so its figures could be deduced however it is merged now: leave the protocol out until there are other new stations to merge it with
 hint-merge-same-stations = merge the same stations as that result: write `together = { $list }` under [secrecy] in election.toml, and certify with --merge-small
+ask-revealing-change = Subtracting an earlier result from this one would reveal how somebody voted, because these stations were added or annulled since: { $stations }. How should they be counted?
+choice-hold-stations = keep the figures as they were published, and say so in the result; the outcome is the same
+choice-reveal-stations = change the figures; anybody who has the earlier result learns those votes
+hint-wait-for-stations = The figures cannot stay as they were, for example because the outcome changes. Add these stations together with other new ones, if there are any.
 then-enter-lot = Then enter who was drawn
 output-folder-missing = specify the output folder with --out
 results-reveal-votes = the result in { $out } and this one together would reveal how station `{ $stations }` voted, so nothing was written; { $remedy }; if that result was never published, move it elsewhere
@@ -73,7 +77,7 @@ invalid-input-name = “{ $path }” is not a valid input name; use a relative p
 invalid-expect-option = --expect takes ballots=N, invalid=N, stations=N or a file, not “{ $text }”
 hint-kurultai-or-law = set --kind kurultai-list, or add --law 1998 for the Majilis and its 7% threshold
 quorum-set-by-law = the law sets its own quorum; remove --quorum, or use --rule instead of --kind
-invalid-quorum-option = --quorum takes a percentage or a fraction: write 50 or 1/2 for half, or { $share }% if that is what you meant
+share-may-be-fraction = --{ $option } takes a percentage or a fraction: write 50 or 1/2 for half, or { $share }% if that is what you meant
 history-damaged = { $path }:{ $line }: the folder's history file is damaged; restore it from a backup, or delete it and certify the folder again
 folder-changed-since = This result was checked against an earlier state of the folder, so there may be a later result. Added or changed since: { $names }
 if-accepted-without-rows = If the commission accepts it, with { $rows } { $rows-plural ->

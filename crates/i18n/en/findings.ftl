@@ -488,6 +488,15 @@ finding-ballots-merged = The row stands for { $ballots } { $ballots-plural ->
 } for which only the sum is given. They are missing from the count of { $name }, with their votes ({ $votes }).
     .heading = Only the sum of several ballots given
     .help = Ask whoever published the file for the result of these ballots, and add it as a separate station.
+finding-total-or-ballot = The row is labelled as a total, but its figures are not the sums of the ballots above it.
+    .heading = A total that does not match the ballots
+    .help = If it is a ballot, write the voter's full name or number. If it is a total, look for missing ballots, or leave it out with --skip.
+finding-station-held = Station { $name } reported after an earlier result. Its ballots are not in the figures, because the difference would reveal a vote. The outcome is the same with them.
+    .heading = A late station is not in the figures
+    .help = Nothing. It is counted as soon as other new stations hide its votes.
+finding-annulment-held = Station { $name } is annulled ({ $author }, { $day }: { $reason }). Its ballots stay in the figures, because the difference from an earlier result would reveal a vote. The outcome is the same without them.
+    .heading = An annulled station stays in the figures
+    .help = Nothing. The annulment is recorded.
 finding-snapshot-missing = Ballot { $ballot } has no snapshot { $snapshot }, or more than one, and so none that is current.
     .heading = Current snapshot missing
     .help = Export the records again, so that every ballot has exactly one current snapshot.

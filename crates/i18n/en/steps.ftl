@@ -4,6 +4,7 @@ step-base-valid = Percentages are of { $base } valid { $base-plural ->
         [one] ballot
        *[other] ballots
     }.
+step-base-votes = Percentages are of all { $base } votes, because each voter has several.
 step-base-ballots = Percentages are of the { $base } { $base-plural ->
         [one] ballot
        *[other] ballots

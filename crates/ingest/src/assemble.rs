@@ -13,6 +13,7 @@ use saylau_sources::sheet::RowPlace;
 use saylau_tally::count::{Account, Count, StationCount};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
+use saylau_tally::secrecy::WeightedBallots;
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
@@ -98,6 +99,8 @@ pub(crate) struct Assembled {
     pub stations: BTreeMap<(SourceGroup, usize), Vec<StationEntry>>,
     /// The rankings on the counted ballots.
     pub rankings: RankingTotals,
+    /// The number of ballots at the small stations whose figures are weights.
+    pub weighted: WeightedBallots,
     /// The number of rows counted, indexed by usage.
     pub rows_counted: Vec<u64>,
     /// The rows excluded from the count.
@@ -156,7 +159,7 @@ impl Assembler<'_> {
                 self.assembled.rankings.add_tally(self.scope, tally);
             }
         }
-        for (contest, mut tallied) in self.merge_tallies(tallies) {
+        for (contest, mut tallied) in self.merge_tallies(tallies, group) {
             if let Some(protocols) = entries.remove(&contest) {
                 if !self.can_combine(&protocols, &tallied) {
                     let message = msg!("contest-counted-twice", contest = self.scope.contest_id(contest));
@@ -358,7 +361,7 @@ impl Assembler<'_> {
     }
 
     /// Sums the tallies of each station and groups the results by contest.
-    fn merge_tallies(&mut self, mut tallies: Vec<Tally>) -> BTreeMap<usize, Vec<StationEntry>> {
+    fn merge_tallies(&mut self, mut tallies: Vec<Tally>, group: SourceGroup) -> BTreeMap<usize, Vec<StationEntry>> {
         fn key(tally: &Tally) -> (usize, &Id, &Id) {
             let Located { contest, constituency, station, .. } = &tally.located;
             (*contest, constituency, station)
@@ -376,6 +379,10 @@ impl Assembler<'_> {
                 add_tally(&mut sum, &tally);
             }
             let contest = sum.located.contest;
+            if sum.weighted > 0 && !matches!(group, SourceGroup::Check(_)) {
+                let Located { constituency, station, .. } = &sum.located;
+                self.assembled.weighted.insert(self.scope.contest_id(contest), constituency, station, sum.weighted);
+            }
             let votes_each = self.scope.settings.election.contests[contest].votes_each;
             entries
                 .entry(contest)
@@ -482,6 +489,7 @@ fn add_tally(sum: &mut Tally, tally: &Tally) {
     sum.blank += tally.blank;
     sum.invalid += tally.invalid;
     sum.overvoted += tally.overvoted;
+    sum.weighted += tally.weighted;
 }
 
 /// Converts a tally of ballots into a station's votes and ballot accounts.

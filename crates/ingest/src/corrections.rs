@@ -9,7 +9,7 @@ use saylau_tally::correction::{Corrected, Correction};
 use saylau_tally::count::Account;
 use saylau_tally::election::BallotOption;
 use saylau_tally::finding::Finding;
-use saylau_tally::text::{Id, Language};
+use saylau_tally::text::{Id, Language, is_control, unescape_cell};
 
 use crate::assemble::{Assembled, SourceGroup, StationEntry};
 use crate::described::FigureName;
@@ -117,7 +117,8 @@ fn apply_row(
     cells: &[String; 9],
     line: u64,
 ) -> Result<Correction, InvalidCorrection> {
-    let [date, author, reason, contest, station, figure, old, new, constituency] = cells;
+    let [date, author, reason, contest, station, figure, old, new, constituency] =
+        &cells.each_ref().map(|cell| unescape_cell(cell).to_owned());
     let date: Date = date
         .parse()
         .map_err(|_| InvalidCorrection::at(0, msg!("invalid-date", date)).help(msg!("hint-date-format")))?;
@@ -125,7 +126,7 @@ fn apply_row(
         text if !text.chars().any(char::is_alphanumeric) => {
             Err(InvalidCorrection::missing(column).help(msg!("hint-author-and-reason")))
         }
-        text if text.contains(char::is_control) => {
+        text if text.contains(is_control) => {
             Err(InvalidCorrection::at(column, msg!("field-control-character", column = COLUMNS[column])))
         }
         text => Ok(text.to_owned()),

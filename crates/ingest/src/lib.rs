@@ -76,6 +76,7 @@ pub use saylau_tally::{ContestKind, CustomRule, ListSettings, ThresholdIn, Verdi
 #[doc(hidden)]
 pub use self::{
     decided::Decided,
+    doubts::completeness::region_count_on,
     doubts::lines::lines_at,
     grouped::Digests,
     load::{load, load_by_profile, load_files, load_folder, source},

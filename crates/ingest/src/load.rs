@@ -19,6 +19,7 @@ use saylau_tally::finding::{Acceptance, Code, Finding, Severity, Source};
 use saylau_tally::outcome::Value;
 use saylau_tally::relations;
 use saylau_tally::replacement::EarlierResults;
+use saylau_tally::secrecy::Policy;
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Text};
 
@@ -241,7 +242,7 @@ fn run_pipeline(
     let lines = lines::for_findings(&inputs, &files, &findings);
     sources.sort();
     let mappings = mappings.into_ordered(&mut sources);
-    let secrecy = secrecy::policy(toml, file, &settings, &election, &counts);
+    let secrecy = Policy { weighted: assembled.weighted, ..secrecy::policy(toml, file, &settings, &election, &counts) };
     let Settings { decisions, commission, replaces, .. } = settings;
     Ok(Loaded {
         election,

@@ -1,4 +1,4 @@
-//! The options of a count, none of which changes its figures.
+//! The options of a count.
 
 use crate::below::{self, OpenSigned};
 use saylau_sources::ballots::Scanner;
@@ -18,6 +18,9 @@ pub struct Options<'a> {
     pub progress: Option<&'a (dyn Fn(u64) + Sync)>,
     /// Opens the signed results of lower commissions. By default, an election that has any is an error.
     pub open_signed: OpenSigned,
+    /// Whether to count as releases up to 0.7 did, including their faults. This is only for verifying their results.
+    #[doc(hidden)]
+    pub as_release_0_7: bool,
 }
 
 impl Default for Options<'_> {
@@ -28,6 +31,7 @@ impl Default for Options<'_> {
             max_bytes: None,
             progress: None,
             open_signed: below::reject_signed,
+            as_release_0_7: false,
         }
     }
 }

@@ -49,7 +49,8 @@ pub struct Race {
     /// The party of each candidate who has one.
     pub parties: BTreeMap<Id, Id>,
     lists: Vec<ListDeputies>,
-    date: Date,
+    /// The day of the first round.
+    pub date: Date,
 }
 
 /// The holder of one seat.

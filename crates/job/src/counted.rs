@@ -8,6 +8,7 @@ use saylau_ingest::{Digests, Loaded};
 use saylau_record::certification::Certification;
 use saylau_sources::input::InputPath;
 use saylau_tally::Kind;
+use saylau_tally::secrecy::StationGroup;
 
 use crate::drafted_folder::{DraftedFolder, Stamps, default_result_path, election_folder_path};
 use crate::election_folder::TOML;
@@ -30,6 +31,10 @@ pub struct Counted {
     pub(crate) is_provisional: bool,
     /// Whether small stations are merged in every contest or in none, or `None` for the default of each contest.
     pub(crate) merges_small: Option<bool>,
+    /// The stations that must share a row because of the folder's earlier results.
+    pub(crate) kept: Vec<StationGroup>,
+    /// Whether the user accepts that the difference from an earlier result reveals a vote.
+    pub(crate) may_reveal: bool,
 }
 
 /// The source of an election's definition and input files.
@@ -51,14 +56,16 @@ impl Election {
             None => resolved.decide_drafted()?,
         };
         let (is_provisional, merges_small) = (self.settings.is_provisional, self.settings.merges_small());
-        let counted = Counted { decided: Arc::new(decided), reading, origin, is_provisional, merges_small };
+        let decided = Arc::new(decided);
+        let counted =
+            Counted { decided, reading, origin, is_provisional, merges_small, kept: Vec::new(), may_reveal: false };
         let Loaded { secrecy, counts, .. } = &counted.decided.loaded;
         let has_stations = counts.iter().any(|count| count.stations.len() > 1);
         if merges_small == Some(true) && has_stations && secrecy.min_ballots.iter().all(|minimum| *minimum == 0) {
             let message = msg!("merge-needs-minimum");
             return Err(counted.adapt_error(Error::from(message).with_needs_toml(true)).with_reading(counted.reading));
         }
-        Ok(counted)
+        counted.protect(self.settings.holds_small)
     }
 
     /// Reads the input files and returns how they were interpreted, without certifying a result.
@@ -162,7 +169,9 @@ impl Counted {
     ///
     /// Returns an error if the edition of the law cannot be serialised for the record.
     pub fn certification(&self) -> Result<Certification<'_>, Error> {
-        Ok(self.decided.certification(self.is_provisional)?.with_merging(self.merges_small))
+        let mut certification = self.decided.certification(self.is_provisional)?.with_merging(self.merges_small);
+        certification.secrecy.kept.clone_from(&self.kept);
+        Ok(certification)
     }
 
     /// Returns `true` if blocking findings or open questions prevent certification. Always `false` for a provisional

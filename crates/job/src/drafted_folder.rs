@@ -203,7 +203,7 @@ impl DraftedFolder {
             return folder_update::update_with_result(&self.dir, counted, record, write);
         }
         let history = std::mem::take(&mut self.history);
-        self.commit_with(|| write().inspect(|_| folder_update::record_result(&self.dir, history, record)))
+        self.commit_with(|| write().inspect(|_| folder_update::record_result(&self.dir, history, counted, record)))
     }
 
     /// Moves the folder into place and calls `write`. Restores the previous state if `write` fails.

@@ -8,7 +8,7 @@ use saylau_ingest::import::{ImportError, joined};
 use saylau_record::certification::Certification;
 use saylau_report::Refusal;
 use saylau_sources::error::{Error as InputError, ErrorKind as InputErrorKind};
-use saylau_tally::text::Language;
+use saylau_tally::text::{Language, visible_lines};
 
 use crate::election_folder::TOML;
 use crate::{Decided, Finding, Question, Reading};
@@ -75,7 +75,7 @@ impl Error {
     pub fn text(&self, language: Language) -> String {
         match self.cause().downcast_ref::<InputError>() {
             Some(error) => error.render_in(false, language),
-            None => self.0.message.get(language).to_owned(),
+            None => visible_lines(self.0.message.get(language)),
         }
     }
 

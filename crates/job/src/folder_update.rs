@@ -67,7 +67,7 @@ pub(crate) fn update_with_result<T>(
     let change = FolderChange::apply(staging, dir, &copies, check)?;
     let output = write()?;
     change.commit();
-    record_result(dir, history, record);
+    record_result(dir, history, counted, record);
     Ok(output)
 }
 
@@ -75,8 +75,8 @@ pub(crate) fn update_with_result<T>(
 ///
 /// Call this only after the result is written, so that a later result never refers to one that does not exist. If the
 /// update fails, the result is still complete and can be found by searching next to the folder.
-pub(crate) fn record_result(dir: &Path, mut history: History, record: &Record) {
-    history.add_result(record);
+pub(crate) fn record_result(dir: &Path, mut history: History, counted: &Counted, record: &Record) {
+    history.add_result(counted, record);
     write_states(dir, &history);
 }
 

@@ -11,6 +11,7 @@ use saylau_i18n::message::msg;
 use saylau_ingest::Loaded;
 use saylau_record::corrections::Corrections;
 use saylau_record::digest::sha256;
+use saylau_record::published::Published;
 use saylau_record::record::Record;
 use saylau_record::replaced;
 use saylau_sources::input::{Entry, InputPath, Store};
@@ -20,9 +21,9 @@ use saylau_tally::law::ChangedOutcome;
 use saylau_tally::mapping::Layout;
 use serde::{Deserialize, Serialize};
 
-use crate::Error;
 use crate::election_folder::TOML;
 use crate::paths::read_error;
+use crate::{Counted, Error};
 
 /// The name of the history directory inside an election folder. It is hidden, so file patterns in `election.toml` never
 /// match it.
@@ -48,6 +49,9 @@ pub(crate) struct State {
     /// The latest non-provisional result produced from this state.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub result: Option<ResultSummary>,
+    /// What all results so far have published. Only the state of the latest result has it.
+    #[serde(default, skip_serializing_if = "Published::is_empty")]
+    published: Published,
 }
 
 impl State {
@@ -160,7 +164,7 @@ impl History {
     pub(crate) fn add(&mut self, files: Digests) {
         let contains_all = |last: &State| files.iter().all(|(name, digest)| last.files.get(name) == Some(digest));
         if !self.states.last().is_some_and(contains_all) {
-            self.states.push(State { files, result: None });
+            self.states.push(State { files, result: None, published: Published::default() });
         }
     }
 
@@ -193,11 +197,21 @@ impl History {
         self.add(digests_by_path(&loaded.sources));
     }
 
-    /// Records `record` as the result of the latest state.
-    pub(crate) fn add_result(&mut self, record: &Record) {
-        if let Some((state, summary)) = self.states.last_mut().zip(ResultSummary::from_record(record)) {
+    /// Records `record`, the result of `counted`, as that of the latest state.
+    pub(crate) fn add_result(&mut self, counted: &Counted, record: &Record) {
+        let mut published = self.take_published();
+        counted.add_published(&mut published, record);
+        let Some(state) = self.states.last_mut() else { return };
+        state.published = published;
+        if let Some(summary) = ResultSummary::from_record(record) {
             state.result = Some(state.with_signed_flag(summary));
         }
+    }
+
+    /// Removes and returns what the results so far have published.
+    pub(crate) fn take_published(&mut self) -> Published {
+        let state = self.states.iter_mut().rfind(|state| !state.published.is_empty());
+        state.map_or_default(|state| std::mem::take(&mut state.published))
     }
 
     pub(crate) fn states_json(&self) -> Vec<u8> {

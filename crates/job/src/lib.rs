@@ -21,6 +21,7 @@ mod error;
 mod finding;
 mod folder_change;
 mod folder_update;
+mod held_stations;
 mod history;
 mod import;
 mod inline_candidates;
@@ -65,7 +66,7 @@ pub use self::keys::announced_commission;
 pub use self::lower_results::load_options;
 pub use self::outcome::{BallotPaper, Outcome};
 pub use self::plan::Plan;
-pub use self::setup::{ElectionSetup, NewContest, NewMember, NewOption, NewStation, Signatories};
+pub use self::setup::{ElectionSetup, NewContest, NewMember, NewOption, NewStation, Signatories, to_csv};
 
 pub use self::question::{Answer, Question};
 pub use self::reading::{Column, Reading};

@@ -156,7 +156,7 @@ impl ElectionResult {
         };
         let earlier = self.counted.stored_folder().as_ref().map(History::load).transpose()?;
         let mut history = self.counted.extend_history(earlier.unwrap_or_default())?;
-        history.add_result(self.documents.record());
+        history.add_result(&self.counted, self.documents.record());
         Ok([files, history.files()].concat())
     }
 
@@ -170,6 +170,7 @@ impl ElectionResult {
         let Self { counted, documents } = self;
         documents.may_write(out)?;
         if counted.merges_small != Some(false)
+            && !counted.may_reveal
             && let Some(disclosed) = documents.disclosed_with(out)?
         {
             return Err(counted.adapt_error(self.disclosure_error(out, &disclosed)));

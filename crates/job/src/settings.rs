@@ -37,11 +37,15 @@ pub(crate) struct Settings {
     pub named_files: Vec<(InputKind, String)>,
     pub edition: Option<&'static Edition>,
     pub quorum: Option<Threshold>,
+    /// The error to report for `--threshold` unless it is that of party lists.
+    pub threshold_error: Option<Message>,
     pub controls: Controls,
     pub is_provisional: bool,
 
     pub merge_small: bool,
     pub no_merge_small: bool,
+    /// Whether to hold stations that would reveal a vote where possible, and else to count them, instead of asking.
+    pub holds_small: bool,
     pub scanner: Scanner,
     pub max_bytes: Option<u64>,
 }
@@ -90,6 +94,16 @@ impl Value<'_> {
             .map_err(|reason| msg!("code-with-detail-and-help", text = option, detail = reason, help = threshold::HELP))
     }
 
+    /// Rejects a decimal fraction such as `0.67`, which as a percentage is no majority or quorum.
+    fn require_percent(self, threshold: Threshold) -> Result<Threshold, Message> {
+        let ratio = threshold.ratio();
+        let is_small = ratio.numerator() > 0 && u128::from(ratio.numerator()) * 100 <= u128::from(ratio.denominator());
+        if is_small && self.text.contains(['.', ',']) && !self.text.contains('%') {
+            return Err(msg!("share-may-be-fraction", option = self.option, share = self.text));
+        }
+        Ok(threshold)
+    }
+
     fn parse_bool(self) -> Result<bool, Message> {
         parse_flag(self.text).ok_or_else(|| self.invalid())
     }
@@ -109,7 +123,10 @@ impl Settings {
             "kind" => choices.kind = value.parse_choice(Kind::OF_ELECTION, Kind::name)?,
             "rule" => choices.rule = Some(value.parse_choice(Rule::DECIDING, Rule::name)?),
             "seats" => choices.seats = Some(value.parse_positive()?),
-            "threshold" => choices.threshold = Some(value.parse_threshold(text)?),
+            "threshold" => {
+                let threshold = value.parse_threshold(text)?;
+                (choices.threshold, self.threshold_error) = (Some(threshold), value.require_percent(threshold).err());
+            }
             "threshold-in" => details.threshold_in = Some(value.parse_word()?),
             "list-threshold" => {
                 let (list, share) = split_list_threshold(text).ok_or_else(|| msg!("invalid-list-threshold", text))?;
@@ -178,10 +195,7 @@ impl Settings {
             "completes" => named_files.push((InputKind::Completed, owned)),
             "by-election" => hierarchy.is_by_election = value.parse_bool()?,
             "law" => self.edition = Some(find_edition(text)?),
-            "quorum" if text.trim_start_matches(['>', '=', ' ', '0']).starts_with('.') && !text.ends_with('%') => {
-                return Err(msg!("invalid-quorum-option", share = text));
-            }
-            "quorum" => self.quorum = Some(value.parse_threshold(text)?),
+            "quorum" => self.quorum = Some(value.require_percent(value.parse_threshold(text)?)?),
             "expect" if text.contains('=') => {
                 self.controls.add_figures(text).ok_or_else(|| msg!("invalid-expect-option", text))?;
             }

@@ -12,7 +12,7 @@ use saylau_manifest::manifest::{
 use saylau_tally::commission::Role;
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
-use saylau_tally::text::{Id, Text};
+use saylau_tally::text::{Id, Text, is_formula};
 use saylau_tally::{Kind, Rule};
 
 use crate::election_folder::TOML;
@@ -318,16 +318,16 @@ fn protocols_source(contest: String) -> SourceFormat {
     SourceFormat::Wide(Box::new(unspanned(source)))
 }
 
-/// Formats a header and rows as CSV text.
-pub(crate) fn to_csv<R: IntoIterator<Item = C>, C: AsRef<[u8]>>(
-    header: &[&str],
-    rows: impl IntoIterator<Item = R>,
-) -> String {
+/// Formats a header and rows as the CSV text of a file that an election reads.
+///
+/// A space goes before each cell that a spreadsheet would evaluate. The election ignores it.
+pub fn to_csv<R: IntoIterator<Item = C>, C: AsRef<str>>(header: &[&str], rows: impl IntoIterator<Item = R>) -> String {
+    let as_text = |cell: &str| if is_formula(cell) { format!(" {cell}") } else { cell.to_owned() };
     let mut writer = csv::Writer::from_writer(Vec::new());
     // Writing to memory cannot fail, and all rows have the length of their header.
-    let _ = writer.write_record(header);
+    let _ = writer.write_record(header.iter().map(|cell| as_text(cell)));
     for row in rows {
-        let _ = writer.write_record(row);
+        let _ = writer.write_record(row.into_iter().map(|cell| as_text(cell.as_ref())));
     }
     String::from_utf8(writer.into_inner().unwrap_or_default()).unwrap_or_default()
 }

@@ -26,7 +26,7 @@ impl Election {
 
     /// Sets the share of the vote that a list, candidate or question needs under a custom [`rule`](Self::rule).
     pub fn threshold(mut self, threshold: Threshold) -> Self {
-        self.settings.choices.threshold = Some(threshold);
+        (self.settings.choices.threshold, self.settings.threshold_error) = (Some(threshold), None);
         self
     }
 

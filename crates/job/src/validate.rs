@@ -52,6 +52,9 @@ pub(crate) fn check_option_combinations(resolved: &ResolvedElection) -> Result<(
     if settings.quorum.is_some() && settings.choices.rule.is_none() {
         return Err(msg!("quorum-set-by-law").into());
     }
+    if let (Some(error), Some(Rule::Majority | Rule::Question)) = (&settings.threshold_error, settings.choices.rule) {
+        return Err(error.clone().into());
+    }
     if settings.merge_small && settings.no_merge_small {
         return Err(contradiction("--merge-small", "--no-merge-small").into());
     }

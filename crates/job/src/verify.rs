@@ -3,6 +3,7 @@
 use saylau_i18n::message::msg;
 use saylau_ingest::Options;
 use saylau_record::record::Record;
+use saylau_record::release::former_release;
 use saylau_report::{Unverified, render_verification};
 use saylau_sources::input::InputPath;
 use saylau_tally::text::{Language, visible};
@@ -115,27 +116,50 @@ pub fn recount(
     let Some((inputs, record)) = inputs.zip(result.record()) else {
         return Ok((result.verify(None)?, None, ChangedFiles::default()));
     };
-    match decide_for_record(record, inputs, options) {
+    let check = |decided: &Decided| {
+        let mut verification = result.verify(Some(&decided.certification(record.provisional)?))?;
+        verification.counts_copy = decided.loaded.counts_copy;
+        Ok::<_, Error>(verification)
+    };
+    let (right, outcome) = match decide_for_record(record, inputs, options) {
         Ok((decided, changed_files)) => {
-            let mut verification = result.verify(Some(&decided.certification(record.provisional)?))?;
-            verification.counts_copy = decided.loaded.counts_copy;
-            Ok((verification, None, changed_files))
+            let verification = check(&decided)?;
+            (Some(decided), (verification, None, changed_files))
         }
         Err(error) => {
             let mut verification = result.verify(None)?;
             verification.reject_inputs();
-            Ok((verification, Some(error), ChangedFiles::default()))
+            (None, (verification, Some(error), ChangedFiles::default()))
         }
+    };
+    // An earlier release may have read the same inputs differently.
+    if !outcome.0.is_unaltered()
+        && former_release(&record.program).is_some()
+        && let Ok((decided, changed_files)) =
+            decide_for_record(record, inputs, &Options { as_release_0_7: true, progress: None, ..*options })
+        && let mut verification = check(&decided)?
+        && verification.is_unaltered()
+    {
+        if let Some(right) = right {
+            let right = Decided::from_loaded(inputs, right.loaded.clone(), Some(find_edition(&record.edition.name)?))?;
+            result.compare_with_right_count(&mut verification, &right.certification(record.provisional)?)?;
+        }
+        return Ok((verification, None, changed_files));
     }
+    Ok(outcome)
 }
 
 /// Decides the election in `folder`, in the state from which `record` was produced.
 fn decide_for_record(record: &Record, folder: &InputPath, options: &Options) -> Result<(Decided, ChangedFiles), Error> {
     let edition = Some(record.edition.law().map_or_else(|| find_edition(&record.edition.name), Ok)?);
-    Ok(match EarlierState::find(record, folder)? {
+    let (decided, changed_files) = match EarlierState::find(record, folder)? {
         Some(state) => {
             (Decided::from_loaded(folder, state.count(folder, options)?, edition)?, ChangedFiles(state.changed))
         }
         None => (Decided::from_folder(folder, edition, options)?, ChangedFiles::default()),
-    })
+    };
+    // If the stations cannot be held, the comparison with the record reports it.
+    let held = &record.secrecy.held;
+    let holding = if held.is_empty() { None } else { decided.holding(folder, held) };
+    Ok((holding.unwrap_or(decided), changed_files))
 }

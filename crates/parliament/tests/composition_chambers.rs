@@ -215,12 +215,14 @@ fn both_senators_can_be_elected_on_one_day() {
     let regions = regions(16, 0);
     let all = |option: &str| regions.iter().map(|region| won(region.id.as_str(), option)).collect::<Vec<_>>();
     let (mut six_years, mut three_years) = (all("a"), all("b"));
-    let whole = checked(senate_of_elections(edition("2004"), &regions, &[&[&six_years], &[&three_years]], Some(7)));
+    let whole =
+        checked(senate_of_elections(edition("2004"), (&regions, &[]), &[&[&six_years], &[&three_years]], Some(7)));
     assert_eq!((whole.filled(), keys(&whole)), (39, vec![]));
     six_years[0] = runoff("region 1");
     three_years[0] = determined("region 1", Outcome::RepeatElection);
     let second = [won("region 1", "a")];
-    let part = senate_of_elections(edition("2004"), &regions, &[&[&six_years, &second], &[&three_years]], Some(7));
+    let part =
+        senate_of_elections(edition("2004"), (&regions, &[]), &[&[&six_years, &second], &[&three_years]], Some(7));
     let part = checked(part);
     assert_eq!((part.parts[0].filled, part.parts[0].open, keys(&part)), (31, 1, vec!["seat-open"]));
 }
@@ -228,7 +230,7 @@ fn both_senators_can_be_elected_on_one_day() {
 #[test]
 fn winner_of_both_seats_fills_one() {
     let (regions, both) = (regions(1, 0), [won("region 1", "a")]);
-    let chamber = checked(senate_of_elections(edition("2004"), &regions, &[&[&both], &[&both]], Some(7)));
+    let chamber = checked(senate_of_elections(edition("2004"), (&regions, &[]), &[&[&both], &[&both]], Some(7)));
     assert_eq!((chamber.parts[0].filled, chamber.parts[0].open), (1, 1));
     assert_eq!(keys(&chamber), ["elected-to-both-seats"]);
 }

@@ -6,12 +6,12 @@ use saylau_i18n::message::msg;
 use saylau_tally::annulment::{AnnulledStation, Annulment, Area};
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Contest, Election};
-use saylau_tally::secrecy::{Merging, Policy, told};
+use saylau_tally::secrecy::{Merging, Policy, RevealTest};
 use saylau_tally::text::Id;
 
 use crate::difference::{Difference, difference};
 use crate::record::Record;
-use crate::secrecy::{MergedRow, option_ids};
+use crate::secrecy::MergedRow;
 
 /// Returns `election` without the annulled figures that could reveal a vote.
 ///
@@ -22,9 +22,9 @@ pub fn publish(election: &Election, policy: &Policy, merged: &[MergedRow]) -> El
     for ((contest, merging), bound) in election.contests.iter_mut().zip(&policy.merging).zip(&policy.min_ballots) {
         let reveals_vote = |station: &AnnulledStation| {
             let options = contest.constituency(&station.constituency).map_or(&[][..], |paper| &paper.options);
-            let ids = option_ids(contest, &station.constituency);
+            let test = RevealTest::new(contest, &station.constituency, *bound, policy);
             let mut counts = station.figures.iter().map(|figures| figures.to_station_count(options));
-            counts.any(|count| told(&count, &ids, contest.votes_each, *bound).is_ok_and(|found| !found.is_empty()))
+            counts.any(|count| test.reveals([&station.station], &count) == Ok(true))
         };
         let has_merged_rows = merged.iter().any(|row| row.contest == contest.id);
         if *merging != Merging::Off && (has_merged_rows || contest.annulled_stations().any(reveals_vote)) {

@@ -4,22 +4,11 @@
 //! an apostrophe. So is text that already starts with one, so that removing one apostrophe always restores the
 //! original.
 
-use std::borrow::Cow;
-
 use csv::{ReaderBuilder, Writer};
 use saylau_i18n::message::msg;
+pub use saylau_tally::text::{escape_cell as escape, unescape_cell as undo};
 
 use crate::difference::{Difference, difference};
-
-/// Escapes `text` so that a spreadsheet does not evaluate it as a formula.
-pub fn escape(text: &str) -> Cow<'_, str> {
-    if text.starts_with(['=', '+', '-', '@', '\t', '\r', '\'']) { format!("'{text}").into() } else { text.into() }
-}
-
-/// Reverses [`escape`].
-pub fn undo(cell: &str) -> &str {
-    cell.strip_prefix('\'').unwrap_or(cell)
-}
 
 /// Returns the first line of a CSV file that is not in canonical form.
 ///

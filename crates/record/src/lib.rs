@@ -51,6 +51,7 @@ pub mod private_key;
 pub mod proof;
 mod proof_form;
 pub mod public_key;
+pub mod published;
 pub mod put_files;
 pub mod reading;
 pub mod record;

@@ -4,11 +4,11 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_tally::count::{ContestCount, Count, Overflow, StationCount};
 use saylau_tally::election::Contest;
-use saylau_tally::secrecy::{Merging, told};
+use saylau_tally::secrecy::{Merging, Policy, RevealTest};
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
-use crate::secrecy::{MergedRow, findings, option_ids};
+use crate::secrecy::MergedRow;
 use crate::tree::{Regions, group_rows};
 
 /// Stations that are published as one row.
@@ -17,7 +17,20 @@ struct Block<'a> {
     count: Count,
 }
 
-impl Block<'_> {
+/// The number of the group that each station belongs to.
+type Groups<'a> = BTreeMap<&'a Id, usize>;
+
+impl<'a> Block<'a> {
+    fn of(rows: &[&'a StationCount]) -> Result<Self, Overflow> {
+        let empty = Count::empty(rows.first().map_or(0, |row| row.count.votes.len()));
+        let count = rows.iter().try_fold(empty, |mut sum, row| sum.add(&row.count).map(|()| sum))?;
+        Ok(Self { rows: rows.to_vec(), count })
+    }
+
+    fn reveals_vote(&self, test: &RevealTest) -> Result<bool, Overflow> {
+        test.reveals(self.rows.iter().map(|row| &row.station), &self.count)
+    }
+
     fn absorb(&mut self, other: Self) -> Result<(), Overflow> {
         self.rows.extend(other.rows);
         self.count.add(&other.count)
@@ -29,7 +42,7 @@ impl Block<'_> {
 ///
 /// Each such row absorbs the following rows until it no longer reveals a vote, and any remainder at the end joins the
 /// preceding row. If a whole region still reveals a vote, it is left as a single row, unless `merging` allows pooling
-/// regions. The stations in each group of `together` start out as one row.
+/// regions. The stations that `policy` keeps together start out as one row.
 ///
 /// # Errors
 ///
@@ -37,25 +50,32 @@ impl Block<'_> {
 pub fn merge(
     contest: &Contest,
     count: &ContestCount,
-    merging: Merging,
-    min_ballots: u64,
-    together: &[Vec<Id>],
+    (merging, min_ballots): (Merging, u64),
+    policy: &Policy,
 ) -> Result<Option<(ContestCount, Vec<MergedRow>)>, Overflow> {
-    if merging == Merging::Off || (together.is_empty() && findings(contest, count, min_ballots)?.is_empty()) {
+    if merging == Merging::Off {
+        return Ok(None);
+    }
+    let mut kept: BTreeMap<&Id, Vec<&Vec<Id>>> = BTreeMap::new();
+    for group in policy.kept.iter().filter(|group| group.contest == contest.id) {
+        kept.entry(&group.constituency).or_default().push(&group.stations);
+    }
+    if kept.is_empty() && policy.together.is_empty() && !has_revealing_row(contest, count, min_ballots, policy)? {
         return Ok(None);
     }
     let mut names: BTreeSet<(&Id, String)> =
         count.stations.iter().map(|row| (&row.constituency, row.station.to_string())).collect();
     let (mut stations, mut merged) = (Vec::new(), Vec::new());
     for (constituency, mut regions) in group_rows(count) {
-        let options = option_ids(contest, constituency);
-        let reveals_vote = |count: &Count| Ok(!told(count, &options, contest.votes_each, min_ballots)?.is_empty());
+        let test = RevealTest::new(contest, constituency, min_ballots, policy);
+        let kept = kept.remove(constituency).unwrap_or_default();
         if merging == Merging::AcrossRegions {
-            pool_regions(&mut regions, options.len(), reveals_vote)?;
+            pool_regions(&mut regions, &number_groups(kept.iter().copied()), &test)?;
         }
+        let groups = number_groups(kept.into_iter().chain(&policy.together));
         let mut blocks = Vec::new();
         for (region, rows) in regions {
-            let region_blocks = merge_blocks(initial_blocks(rows, together)?, reveals_vote)?;
+            let region_blocks = merge_blocks(initial_blocks(rows, &groups)?, &test)?;
             blocks.extend(region_blocks.into_iter().map(|block| (region, block)));
         }
         for (region, block) in blocks {
@@ -84,30 +104,59 @@ pub fn merge(
     Ok((!merged.is_empty()).then(|| (ContestCount { contest: contest.id.clone(), stations }, merged)))
 }
 
-/// Moves the rows of each region whose total would reveal a vote to the group without a region, followed by those of the
-/// smallest other regions until that group's total reveals none.
-fn pool_regions(
-    regions: &mut Regions,
-    options: usize,
-    reveals_vote: impl Fn(&Count) -> Result<bool, Overflow>,
-) -> Result<(), Overflow> {
-    let sum = |rows: &[&StationCount]| {
-        rows.iter().try_fold(Count::empty(options), |mut sum, row| sum.add(&row.count).map(|()| sum))
-    };
-    let (mut whole, mut order) = (Count::empty(options), Vec::new());
-    for (region, rows) in &*regions {
-        let total = sum(rows)?;
-        whole.add(&total)?;
-        order.push((region.is_some() && !reveals_vote(&total)?, total.votes_cast()?, *region));
+fn has_revealing_row(
+    contest: &Contest,
+    count: &ContestCount,
+    min_ballots: u64,
+    policy: &Policy,
+) -> Result<bool, Overflow> {
+    for rows in count.stations.chunk_by(|left, right| left.constituency == right.constituency) {
+        let test = RevealTest::new(contest, &rows[0].constituency, min_ballots, policy);
+        for row in rows {
+            if test.reveals([&row.station], &row.count)? {
+                return Ok(true);
+            }
+        }
     }
+    Ok(false)
+}
+
+/// Numbers `groups`. A station that is in several belongs to the first.
+fn number_groups<'a>(groups: impl Iterator<Item = &'a Vec<Id>>) -> Groups<'a> {
+    let mut numbers = Groups::new();
+    for (number, group) in groups.enumerate() {
+        for station in group {
+            numbers.entry(station).or_insert(number);
+        }
+    }
+    numbers
+}
+
+/// Moves the rows of each region whose total would reveal a vote, or that shares one of the `kept` groups with another
+/// region, to the group without a region. Those of the smallest other regions follow until that group's total reveals
+/// none.
+fn pool_regions(regions: &mut Regions, kept: &Groups, test: &RevealTest) -> Result<(), Overflow> {
     // No grouping can hide what the constituency's own total reveals.
-    if reveals_vote(&whole)? {
+    if Block::of(&regions.values().flatten().copied().collect::<Vec<_>>())?.reveals_vote(test)? {
         return Ok(());
+    }
+    let mut regions_of_group: BTreeMap<usize, BTreeSet<_>> = BTreeMap::new();
+    for (region, rows) in &*regions {
+        for group in rows.iter().filter_map(|row| kept.get(&row.station)) {
+            regions_of_group.entry(*group).or_default().insert(*region);
+        }
+    }
+    let joined: BTreeSet<_> = regions_of_group.into_values().filter(|regions| regions.len() > 1).flatten().collect();
+    let mut order = Vec::new();
+    for (region, rows) in &*regions {
+        let total = Block::of(rows)?;
+        let is_safe = region.is_some() && !joined.contains(region) && !total.reveals_vote(test)?;
+        order.push((is_safe, total.count.votes_cast()?, *region));
     }
     order.sort();
     let mut pool = Vec::new();
     for (is_safe, _, region) in order {
-        if is_safe && !reveals_vote(&sum(&pool)?)? {
+        if is_safe && !Block::of(&pool)?.reveals_vote(test)? {
             break;
         }
         pool.extend(regions.remove(&region).unwrap_or_default());
@@ -117,12 +166,12 @@ fn pool_regions(
     Ok(())
 }
 
-/// Creates one block for each group in `together` and one for each remaining row.
-fn initial_blocks<'a>(rows: Vec<&'a StationCount>, together: &[Vec<Id>]) -> Result<Vec<Block<'a>>, Overflow> {
+/// Creates one block for each of the `groups` and one for each remaining row.
+fn initial_blocks<'a>(rows: Vec<&'a StationCount>, groups: &Groups) -> Result<Vec<Block<'a>>, Overflow> {
     let mut blocks: Vec<Block> = Vec::new();
     let mut group_blocks: BTreeMap<usize, usize> = BTreeMap::new();
     for row in rows {
-        let group = together.iter().position(|group| group.contains(&row.station));
+        let group = groups.get(&row.station).copied();
         let block = Block { rows: vec![row], count: row.count.clone() };
         let index = group.map_or(blocks.len(), |group| *group_blocks.entry(group).or_insert(blocks.len()));
         match blocks.get_mut(index) {
@@ -133,10 +182,7 @@ fn initial_blocks<'a>(rows: Vec<&'a StationCount>, together: &[Vec<Id>]) -> Resu
     Ok(blocks)
 }
 
-fn merge_blocks(
-    units: Vec<Block>,
-    reveals_vote: impl Fn(&Count) -> Result<bool, Overflow>,
-) -> Result<Vec<Block>, Overflow> {
+fn merge_blocks<'a>(units: Vec<Block<'a>>, test: &RevealTest) -> Result<Vec<Block<'a>>, Overflow> {
     let mut blocks: Vec<Block> = Vec::new();
     let mut last_reveals_vote = false;
     for next in units {
@@ -144,7 +190,7 @@ fn merge_blocks(
             Some(last) if last_reveals_vote => last.absorb(next)?,
             _ => blocks.push(next),
         }
-        last_reveals_vote = blocks.last().map_or(Ok(false), |last| reveals_vote(&last.count))?;
+        last_reveals_vote = blocks.last().map_or(Ok(false), |last| last.reveals_vote(test))?;
     }
     while last_reveals_vote
         && blocks.len() > 1
@@ -152,7 +198,7 @@ fn merge_blocks(
         && let Some(last) = blocks.last_mut()
     {
         last.absorb(small)?;
-        last_reveals_vote = reveals_vote(&last.count)?;
+        last_reveals_vote = last.reveals_vote(test)?;
     }
     Ok(blocks)
 }

@@ -28,6 +28,7 @@ use crate::difference::Difference;
 use crate::error::Error;
 use crate::previous::Previous;
 use crate::reading::{self, Stored};
+use crate::release::former_release;
 use crate::result_file::result_file;
 use crate::secrecy::Secrecy;
 use crate::tree::Root;
@@ -42,7 +43,8 @@ pub use crate::migration::notes::was_note;
 pub const LISTED: usize = 100;
 
 /// The findings that a record lists even beyond [`LISTED`], because readers must always see them.
-pub const ALWAYS_LISTED: [Code; 8] = [
+pub const ALWAYS_LISTED: [Code; 10] = [
+    Code::AnnulmentHeld,
     Code::BallotPaperAssumed,
     Code::BallotsNotNumbered,
     Code::ConstituenciesNotAll,
@@ -50,6 +52,7 @@ pub const ALWAYS_LISTED: [Code; 8] = [
     Code::ReadingAssumed,
     Code::RuleNotAvailable,
     Code::SecondRoundDay,
+    Code::StationHeld,
     Code::StationsNotStated,
 ];
 
@@ -172,7 +175,7 @@ impl Stored for Record {
 
     fn renewed(&mut self, sha256: String) {
         self.original_sha256 = Some(sha256);
-        self.edition.is_former = migration::applies_former_law(&self.program);
+        self.edition.release = former_release(&self.program);
         migration::regenerate_explanations(self);
     }
 
@@ -193,15 +196,18 @@ pub struct Edition {
     pub parameters: Vec<Parameter>,
     /// The SHA-256 digest of the canonical JSON of `parameters`.
     pub sha256: String,
-    /// Whether a release up to 0.6 wrote the record, so that [`law::Edition::former`] applies.
+    /// The earlier release that wrote the record, if [`law::Edition::former`] applies.
     #[serde(skip)]
-    is_former: bool,
+    release: Option<law::Release>,
 }
 
 impl Edition {
     /// Returns the built-in edition with this name, as the release that wrote the record applied it.
     pub fn law(&self) -> Option<&'static law::Edition> {
-        if self.is_former { law::Edition::former(&self.name) } else { law::Edition::named(&self.name) }
+        match self.release {
+            Some(release) => law::Edition::former(&self.name, release),
+            None => law::Edition::named(&self.name),
+        }
     }
 
     /// Converts a built-in edition to its stored form and computes the digest of its parameters.
@@ -217,7 +223,7 @@ impl Edition {
             in_force_from: edition.in_force_from(),
             parameters,
             sha256,
-            is_former: false,
+            release: edition.release(),
         })
     }
 }

@@ -1,5 +1,7 @@
 //! The names of releases and formats, and their order.
 
+use saylau_tally::law::Release;
+
 /// The name and version of this program, as written in results.
 pub const PROGRAM: &str = concat!("saylau ", env!("CARGO_PKG_VERSION"));
 
@@ -13,6 +15,12 @@ pub fn is_later(name: &str, other: &str) -> bool {
     }
     let (name, other) = (split_version(name), split_version(other));
     name.0 == other.0 && name.1 > other.1
+}
+
+/// Returns the release of `program`, if it applied the law differently from this one.
+pub fn former_release(program: &str) -> Option<Release> {
+    let successors = [("saylau 0.7.0", Release::V0_6), ("saylau 0.8.0", Release::V0_7)];
+    successors.into_iter().find(|(next, _)| is_later(next, program)).map(|(_, release)| release)
 }
 
 #[cfg(test)]

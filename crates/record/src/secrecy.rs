@@ -11,7 +11,7 @@ use saylau_tally::election::Contest;
 use saylau_tally::finding::{Finding, Source};
 use saylau_tally::mapping::{Layout, Mapping};
 use saylau_tally::outcome::Value;
-use saylau_tally::secrecy::{Merging, told};
+use saylau_tally::secrecy::{Merging, StationGroup, told};
 use saylau_tally::text::Id;
 
 use crate::record::Record;
@@ -31,13 +31,16 @@ pub struct Secrecy {
     /// Whether annulled figures are left out because they could reveal a vote.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub withholds_annulled: bool,
+    /// The stations that were added or annulled since an earlier result, and whose figures stay as they were there.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub held: Vec<StationGroup>,
 }
 
 impl Secrecy {
     /// Returns `true` if the inputs contain more about individual votes than the result does. Their digests and the text
     /// of rejected rows are then withheld.
     pub fn withholds_inputs(&self) -> bool {
-        self.names_voters || self.withholds_annulled || !self.merged.is_empty()
+        self.names_voters || self.withholds_annulled || !self.merged.is_empty() || !self.held.is_empty()
     }
 }
 
@@ -58,6 +61,14 @@ pub struct MergedRow {
     pub stations: Vec<Id>,
     /// The accounts that only some of the stations reported.
     pub accounts: BTreeMap<Account, Figure>,
+}
+
+impl MergedRow {
+    /// Returns the stations with their contest and constituency.
+    pub fn group(&self) -> StationGroup {
+        let (contest, constituency) = (self.contest.clone(), self.constituency.clone());
+        StationGroup { contest, constituency, stations: self.stations.clone() }
+    }
 }
 
 /// The merged rows, indexed by their stations.
@@ -124,7 +135,7 @@ pub fn findings(contest: &Contest, count: &ContestCount, min_ballots: u64) -> Re
     Ok(found)
 }
 
-pub(crate) fn option_ids<'a>(contest: &'a Contest, constituency: &Id) -> Vec<&'a Id> {
+fn option_ids<'a>(contest: &'a Contest, constituency: &Id) -> Vec<&'a Id> {
     let options = contest.constituency(constituency).map_or(&[][..], |constituency| &constituency.options);
     options.iter().map(|option| &option.id).collect()
 }

@@ -25,6 +25,7 @@ use saylau_record::corrections::{Corrections, split_withheld};
 use saylau_record::disclosure::{self, Disclosed};
 use saylau_record::error::Error;
 use saylau_record::merge::merge;
+use saylau_record::reading::Stored;
 use saylau_record::record::{Digests, FORMAT, Record, read_record_at};
 use saylau_record::result_file::result_file;
 use saylau_record::secrecy::{self, MergedRow, Secrecy};
@@ -158,7 +159,8 @@ impl Documents {
         let election = annulments::publish(certification.election, policy, &merged);
         let withholds_annulled =
             election.contests.iter().flat_map(Contest::annulled_stations).any(AnnulledStation::is_withheld);
-        let secrecy = Secrecy { merged, min_ballots, names_voters: policy.names_voters, withholds_annulled };
+        let (names_voters, held) = (policy.names_voters, policy.held.clone());
+        let secrecy = Secrecy { merged, min_ballots, names_voters, withholds_annulled, held };
         let ordered = findings_csv::sort_findings(&findings, certification.acceptances);
         let findings = findings_csv::write(&ordered, Some(certification.election))?;
         let rejected = if secrecy.withholds_inputs() {
@@ -254,6 +256,10 @@ impl Documents {
         if let Some(edition) = record.edition.law() {
             (record.closeness, record.certainty) = record.margins(edition);
         }
+        // Verification would reject such a record.
+        if let Some(violation) = record.find_violation() {
+            return Err(Error::Document { file: "record.json", reason: violation.to_string() });
+        }
         let bytes = record.to_bytes()?;
         let page = html::render_report(&record, stations.clone(), &[], false)?;
         files.extend([
@@ -330,7 +336,7 @@ fn rows_to_publish<'a>(
     let (policy, mut rows, mut all) = (&certification.secrecy, Vec::new(), Vec::new());
     for (index, ((contest, bound), count)) in certification.bounds().zip(counts).enumerate() {
         let merging = policy.merging.get(index).copied().unwrap_or(Merging::Off);
-        let (count, merged) = merge(contest, &count, merging, bound, &policy.together)
+        let (count, merged) = merge(contest, &count, (merging, bound), policy)
             .map_err(|_| overflow(contest))?
             .map_or((count, Vec::new()), |(count, merged)| (Cow::Owned(count), merged));
         rows.push(count);

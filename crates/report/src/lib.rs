@@ -95,7 +95,7 @@ pub use self::{
     terminal::summary::{render_signed_text, render_text},
     terminal::table::Rows,
     terminal::verification::render_verification,
-    verify::Unverified,
+    verify::{Fault, Unverified, WrongResult},
     verify_audit::{AuditVerification, SLIPS, is_audit, load_for_audit, verify_audit},
     verify_vote::{is_vote, verify_vote},
     view::abstentions::Abstentions,

@@ -12,8 +12,9 @@ use saylau_tally::finding::Severity;
 use crate::documents::ELECTION;
 use crate::html;
 use crate::verify::{
-    CheckKind, CheckOutcome, Recomputed, StoredResult, Verifiable as _, Verification, check_browser_verifier,
-    check_findings, check_inputs_list, check_page, check_rejected, check_same_inputs, file_difference,
+    CheckKind, CheckOutcome, Recomputed, StoredResult, Verifiable as _, Verification, check_blocking,
+    check_browser_verifier, check_findings, check_inputs_list, check_page, check_rejected, check_same_inputs,
+    file_difference,
 };
 use crate::vote_record::{VOTE, Vote, VoteDocuments, VoteRecord, is_secret};
 use crate::votes_csv;
@@ -78,6 +79,9 @@ fn check_figures(record: &VoteRecord, now: &Vote, rebuilt: &VoteRecord) -> Optio
     check_same_inputs(&record.sources, now.sources)
         .or_else(|| json_difference("facts", &rebuilt.facts, &record.facts))
         .or_else(|| json_difference("counts", &counts, &record.counts))
+        .or_else(|| check_blocking(&rebuilt.findings, &record.findings))
+        .or_else(|| json_difference("motion", &rebuilt.motion, &record.motion))
+        .or_else(|| json_difference("date", &rebuilt.date, &record.date))
 }
 
 /// Runs a check that needs the record. Returns `None` if a required file is missing.

@@ -3,7 +3,7 @@
 use saylau_record::proof::{Proof, Wanted, prove};
 use saylau_report::{CheckKind, Documents, Status, verify, write};
 use saylau_tally::count::{Account, Count, Figure};
-use saylau_tally::finding::{Code, Finding, Place, SetAside, Severity};
+use saylau_tally::finding::{Code, Finding, Place, SetAside, Severity, Source};
 
 use crate::samples::{Sample, decided, id, majilis_2004};
 
@@ -130,7 +130,7 @@ fn merging_omits_rejected_row_text() {
     let mut sample = with_small_stations(10);
     let place = Place { file: "protocols.csv".to_owned(), line: 3, column: None };
     sample.set_aside = vec![SetAside { place, code: "version-not-counted".to_owned(), row: "AKM-1,2,1".to_owned() }];
-    sample.sources = vec![crate::samples::source("protocols.csv", 49, 1)];
+    sample.sources = vec![Source { mappings: vec![0], ..crate::samples::source("protocols.csv", 49, 1) }];
     for (merge_small, expected) in [(false, "\"AKM-1,2,1\""), (true, "")] {
         sample.merge_small = merge_small;
         let documents = Documents::of(&sample.certification()).unwrap();

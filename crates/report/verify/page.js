@@ -64,6 +64,7 @@
     }
     box.append(make("p", "soft", words.milliseconds.replace("{n}", `${milliseconds}`)));
     at("summary").replaceChildren(box);
+    return verdict;
   }
 
   function render() {
@@ -73,10 +74,10 @@
       at("verdict").textContent = words[shown.problem];
       for (const id of ["summary", "says", "checks", "never"]) at(id).replaceChildren();
     } else {
-      summary(shown);
+      const { hasOutcomes } = summary(shown);
       const says = at("says");
       says.replaceChildren();
-      if (shown.decided) {
+      if (shown.decided && !hasOutcomes) {
         says.append(make("h2", "", words.says));
         if (shown.checks.some(c => c.state === "failed")) says.append(make("p", "reason", words.saysOnly));
         for (const contest of Saylau.tellOutcomes(shown.record, language)) {

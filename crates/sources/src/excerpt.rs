@@ -5,7 +5,7 @@ use std::ops::Range;
 use annotate_snippets::{AnnotationKind, Group, Level, Renderer, Snippet};
 use saylau_i18n::message::msg;
 use saylau_tally::finding::{Finding, Severity};
-use saylau_tally::text::Language;
+use saylau_tally::text::{Language, is_control};
 
 use crate::cells::cell_span;
 
@@ -56,7 +56,8 @@ fn render_group<'a>(
         group = group.element(Level::HELP.with_name(msg!("label-help").get(language).to_owned()).message(help));
     }
     let renderer = if colour { Renderer::styled() } else { Renderer::plain() };
-    renderer.render(&[group])
+    // The renderer replaces only the control characters of ASCII.
+    renderer.render(&[group]).replace(|c: char| !c.is_ascii() && is_control(c), "\u{fffd}")
 }
 
 /// Renders a finding with its code, source line and remedy, without a trailing newline.

@@ -4,6 +4,10 @@
 //! Station figures are published so that anyone can add them up. If a station has very few ballots, or all of them are
 //! for one option, those figures also reveal individual votes.
 
+use std::collections::BTreeMap;
+
+use serde::{Deserialize, Serialize};
+
 use crate::count::{Account, ContestCount, Count, Overflow};
 use crate::election::{Contest, ContestKind, Election};
 use crate::finding::{Code, Finding, Severity};
@@ -42,6 +46,72 @@ fn is_custom(contest: &Contest) -> bool {
     matches!(contest.kind, ContestKind::Custom(_))
 }
 
+/// Stations of one constituency.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct StationGroup {
+    /// The contest.
+    pub contest: Id,
+    /// The constituency.
+    pub constituency: Id,
+    /// The stations, sorted.
+    pub stations: Vec<Id>,
+}
+
+/// The number of ballots at each station whose figures are sums of weights.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct WeightedBallots(BTreeMap<(Id, Id, Id), u64>);
+
+impl WeightedBallots {
+    /// Records the ballots of a station. A station that voted twice keeps the smaller number.
+    pub fn insert(&mut self, contest: &Id, constituency: &Id, station: &Id, ballots: u64) {
+        let known = self.0.entry((contest.clone(), constituency.clone(), station.clone())).or_insert(ballots);
+        *known = ballots.min(*known);
+    }
+
+    /// Returns `true` if all `stations` are weighted, and have some ballots but fewer than `min_ballots` together.
+    fn are_few<'s>(
+        &self,
+        (contest, constituency): (&Id, &Id),
+        stations: impl IntoIterator<Item = &'s Id>,
+        min_ballots: u64,
+    ) -> bool {
+        let add = |sum: u64, station: &Id| {
+            let ballots = self.0.get(&(contest.clone(), constituency.clone(), station.clone()))?;
+            sum.checked_add(*ballots).filter(|sum| *sum < min_ballots)
+        };
+        !self.0.is_empty() && stations.into_iter().try_fold(0, add).is_some_and(|ballots| ballots > 0)
+    }
+}
+
+/// Decides whether the sum of some stations of a constituency reveals a vote.
+pub struct RevealTest<'a> {
+    contest: &'a Contest,
+    constituency: &'a Id,
+    options: Vec<&'a Id>,
+    min_ballots: u64,
+    weighted: &'a WeightedBallots,
+}
+
+impl<'a> RevealTest<'a> {
+    /// Creates the test for a constituency in which a row needs `min_ballots`.
+    pub fn new(contest: &'a Contest, constituency: &'a Id, min_ballots: u64, policy: &'a Policy) -> Self {
+        let options = contest.constituency(constituency).into_iter().flat_map(|paper| paper.options.iter());
+        let options = options.map(|option| &option.id).collect();
+        Self { contest, constituency, options, min_ballots, weighted: &policy.weighted }
+    }
+
+    /// Returns `true` if `count`, the sum of `stations`, reveals a vote.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if a sum of the figures overflows `u64`.
+    pub fn reveals<'s>(&self, stations: impl IntoIterator<Item = &'s Id>, count: &Count) -> Result<bool, Overflow> {
+        Ok(self.weighted.are_few((&self.contest.id, self.constituency), stations, self.min_ballots)
+            || !told(count, &self.options, self.contest.votes_each, self.min_ballots)?.is_empty())
+    }
+}
+
 /// What a result must hide to keep the ballot secret. The default hides nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Policy {
@@ -51,8 +121,17 @@ pub struct Policy {
     pub merging: Vec<Merging>,
     /// The fewest ballots that a transfer path of a ranked count needs. 0 disables the check.
     pub min_path_ballots: u64,
+    /// The fewest ballots by which two results may differ in their stations. Unlike `min_ballots`, it also holds if a
+    /// contest has only one station left.
+    pub min_change_ballots: u64,
     /// Groups of stations that must share a row when rows are merged, as they did in an earlier result.
     pub together: Vec<Vec<Id>>,
+    /// The stations that shared a row in an earlier result of the election folder, or must share one now.
+    pub kept: Vec<StationGroup>,
+    /// The stations that were added or annulled since an earlier result, and whose figures stay as they were there.
+    pub held: Vec<StationGroup>,
+    /// The ballots behind weighted figures.
+    pub weighted: WeightedBallots,
     /// Whether an input shows who cast each ballot.
     pub names_voters: bool,
     /// Whether `election.toml` contains the digest of an input, so that its own digest is just as sensitive.
@@ -77,6 +156,7 @@ impl Policy {
             min_ballots: min_ballots.collect(),
             merging: merging.collect(),
             min_path_ballots: configured.unwrap_or(0),
+            min_change_ballots: configured.unwrap_or(LEAST_BALLOTS),
             ..Self::default()
         }
     }

@@ -87,6 +87,30 @@ fn has_control(text: &str) -> bool {
     text.bytes().any(|byte| matches!(byte, ..b' ' | 0x7f | 0xc2 | 0xe2)) && text.contains(is_control)
 }
 
+/// Returns `true` if a spreadsheet would evaluate a CSV cell with this text.
+pub fn is_formula(text: &str) -> bool {
+    text.starts_with(['=', '+', '-', '@', '\t', '\r'])
+}
+
+fn needs_apostrophe(text: &str) -> bool {
+    is_formula(text) || text.starts_with('\'')
+}
+
+/// Puts an apostrophe before a CSV cell that a spreadsheet would evaluate, or that begins with an apostrophe.
+pub fn escape_cell(text: &str) -> Cow<'_, str> {
+    if needs_apostrophe(text) { format!("'{text}").into() } else { text.into() }
+}
+
+/// Reverses [`escape_cell`].
+pub fn unescape_cell(cell: &str) -> &str {
+    cell.strip_prefix('\'').filter(|rest| needs_apostrophe(rest)).unwrap_or(cell)
+}
+
+/// Like [`visible`], but keeps line breaks.
+pub fn visible_lines(text: &str) -> String {
+    text.split('\n').map(visible).collect::<Vec<_>>().join("\n")
+}
+
 /// Escapes untrusted text for printing, by replacing each [control character](is_control) with its code point.
 pub fn visible(text: &str) -> Cow<'_, str> {
     if !text.contains(is_control) {

@@ -40,7 +40,7 @@ impl Desk {
 
     /// Returns the election that is stored in the folder.
     pub(super) fn election(&self) -> Election {
-        Election::stored(Input::path(&self.folder))
+        Election::stored(Input::path(&self.folder)).holding_small_stations()
     }
 
     /// Certifies the current figures. If that is not possible, returns the blockers and writes no result.

@@ -57,4 +57,5 @@ checks! {
     Rounds "rounds" "The rounds cannot be told apart or do not fit together, or the runoff has no date."
     ListsOrPeople "lists-or-people" "A table for the Majilis or a maslikhat does not show which vote it holds."
     Annulment "annulment" "An annulment does not say which vote it is about, or whether the place votes again."
+    SmallStation "small-station" "A station was added or annulled since an earlier result, and the difference between the two would reveal a vote."
 }

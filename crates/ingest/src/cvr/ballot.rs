@@ -251,6 +251,14 @@ pub(crate) trait BallotSink {
         SourceFlags::from_revision(SourceFlags::LATEST)
     }
 
+    /// Receives a [row of totals](super::total_rows), which follows the ballots that it adds up.
+    fn total(&mut self, _: &Row) {}
+
+    /// Whether a row is dropped unchecked if its first cell begins like a total, as in releases up to 0.7.
+    fn drops_by_label(&self) -> bool {
+        false
+    }
+
     /// Whether every ballot of a form or a typed list has all contests, so that one without a mark is blank.
     fn has_all_contests(&self) -> bool {
         false

@@ -14,6 +14,7 @@ use super::ranks;
 use super::redaction::{RedactedBallots, RedactionRule};
 use super::rows::{AnswerCache, Rows};
 use super::table::is_header;
+use super::total_rows::RowKind;
 use super::words::{NoChoice, is_ballot_metadata, is_total, no_choice};
 use rustc_hash::FxHashMap;
 use saylau_sources::error::Error;
@@ -213,7 +214,7 @@ pub(crate) fn read(
     sink.begin(&sheet, &members)?;
     let mut cache = AnswerCache::new(contest_indices.iter().copied());
     rest.read(&mut sheet, (cache.columns(), count.as_slice()), sink, |row: &Row, sink: &mut dyn BallotSink| {
-        if is_total_or_header(row) {
+        if is_header(row, header) || !RowKind::in_export(row, members.first().copied(), sink).admit(row, sink) {
             return Ok(false);
         }
         let times = count.map_or(Some(1), |column| row.whole_number(row.cell(column)));

@@ -17,6 +17,7 @@ use super::export::finish_file;
 use super::lists::is_ballot_row;
 use super::own_cells::OwnCells;
 use super::rows::{AnswerCache, Rows};
+use super::total_rows::RowKind;
 use super::words::{is_total, may_label_total};
 use super::{ExportInput, table};
 
@@ -34,17 +35,20 @@ pub(crate) fn read(
     let (first, rest) = Rows::open(&file.name, text, form.delimiter, read_as.clone())?;
     if form.keep == Some(Keep::Together) {
         let whole = rest.read_all(&first, wanted)?;
-        let (mut sheet, mut reader) = FormReader::open(&whole, form, sink.has_all_contests())?;
+        let (mut sheet, mut reader) = FormReader::open(&whole, form, sink)?;
         let mut ballots = reader.merge_by_voter(sheet.clone())?;
         sink.begin(&sheet, &[])?;
         while let Some(row) = sheet.next_row()? {
+            if reader.kind(&row) == RowKind::Total {
+                sink.total(&row);
+            }
             let answers = if row.malformed.is_some() { Some(Vec::new()) } else { ballots.remove(&row.place.start) };
             answers
                 .map_or(Ok(()), |answers| emit_ballot(form, (&row, 1), &reader.registry.contests, &answers, sink))?;
         }
         sink.end(&sheet, &reader.registry.contests)?;
     } else {
-        let (mut sheet, mut reader) = FormReader::open(&first, form, sink.has_all_contests())?;
+        let (mut sheet, mut reader) = FormReader::open(&first, form, sink)?;
         let mut cache = AnswerCache::new(form.questions.iter().flat_map(Question::positions));
         sink.begin(&sheet, &[])?;
         let own = OwnCells::new(form, &reader.header);
@@ -52,7 +56,7 @@ pub(crate) fn read(
         let weight = form.weight.map(|weight| weight.column.0).filter(|_| own.weight_column().is_none());
         let (needed, rest) = (markers.chain(weight).collect::<Vec<_>>(), rest.with_own_cells(own));
         rest.read(&mut sheet, (cache.columns(), &needed), sink, |row: &Row, sink: &mut dyn BallotSink| {
-            if !reader.is_ballot(row) {
+            if !reader.kind(row).admit(row, sink) {
                 return Ok(false);
             }
             let answers = cache.answers(row, |answers| reader.answers(row, answers));
@@ -73,7 +77,7 @@ pub(crate) fn read_groups(
     form: &Form,
     sink: &mut dyn BallotSink,
 ) -> Result<bool, Error> {
-    let (mut sheet, mut reader) = FormReader::open(table, form, sink.has_all_contests())?;
+    let (mut sheet, mut reader) = FormReader::open(table, form, sink)?;
     sink.begin(&sheet, &[])?;
     let Some(needs) = sink.needs() else { return Ok(false) };
     let asked = || form.questions.iter().flat_map(Question::positions);
@@ -92,7 +96,7 @@ pub(crate) fn read_groups(
         if first.is_none_or(may_label_total)
             || row.cells.iter().zip(&headers).any(is_odd)
             || form.questions.iter().any(|question| has_numbers_for_names(question, &row))
-            || !reader.is_ballot(&row)
+            || reader.kind(&row) != RowKind::Ballot
         {
             return Ok(false);
         }
@@ -147,6 +151,7 @@ struct FormReader<'f> {
     header: Vec<Vec<String>>,
     registry: ContestRegistry,
     has_all_contests: bool,
+    drops_by_label: bool,
 }
 
 /// Normalises a cell for lookup: whitespace collapsed, lower case.
@@ -156,7 +161,7 @@ fn lookup_key(cell: &str) -> String {
 
 impl<'f> FormReader<'f> {
     /// Opens the table and prepares a reader for it. Fails if the form refers to a column that the file lacks.
-    fn open<'b>(bytes: &'b Bytes, form: &'f Form, has_all_contests: bool) -> Result<(Sheet<'b>, Self), Error> {
+    fn open<'b>(bytes: &'b Bytes, form: &'f Form, sink: &dyn BallotSink) -> Result<(Sheet<'b>, Self), Error> {
         let above = form.skip_rows.saturating_add(form.header_rows);
         let rows = table::parse_rows(&bytes.content, form.delimiter, above.saturating_add(2));
         let (header, below) =
@@ -192,25 +197,43 @@ impl<'f> FormReader<'f> {
             registry.question_contest(question, &question.title);
         }
         let meanings = form.questions.iter().map(meanings).collect();
-        Ok((sheet, Self { form, meanings, header: header.to_vec(), registry, has_all_contests }))
+        let (has_all_contests, drops_by_label) = (sink.has_all_contests(), sink.drops_by_label());
+        Ok((sheet, Self { form, meanings, header: header.to_vec(), registry, has_all_contests, drops_by_label }))
     }
 
-    /// Whether `row` is a ballot, rather than a repeated header, a preview response or a hand-made total.
-    fn is_ballot(&self, row: &Row) -> bool {
-        // Voters and choices may both be numbers, so only a choice's name in the first cell indicates a total.
-        let is_sum = |(at, question): (usize, &Question)| {
+    /// Tells a ballot from a repeated header, a preview response and a hand-made total.
+    fn kind(&self, row: &Row) -> RowKind {
+        if row.malformed.is_some() {
+            return RowKind::Ballot;
+        }
+        let questions = || self.form.questions.iter();
+        if self.header.iter().any(|header| table::is_header(row, header))
+            || self.form.not_ballots.iter().any(|marker| text(row.cell(marker.column.0)) == marker.equals)
+            || (self.drops_by_label && self.is_candidate_total(row))
+        {
+            return RowKind::Other;
+        }
+        let is_empty = || row.cells.iter().all(|cell| cell.trim_ascii().is_empty());
+        let has_names = || questions().any(|question| !question.holds.is_by_candidate());
+        if is_ballot_row(row) || !(is_empty() || has_names() || row.cells.iter().any(is_total)) {
+            RowKind::Ballot
+        } else if self.drops_by_label {
+            RowKind::Other
+        } else if lookup_key(text(row.cell(0))) == "sum" && questions().any(|own| has_numbers_for_names(own, row)) {
+            // Sum is a surname, and choices may be numbers.
+            RowKind::Ballot
+        } else {
+            RowKind::of_labelled(row)
+        }
+    }
+
+    /// Whether `row` has the name of a choice in its first cell, and numbers in place of names.
+    fn is_candidate_total(&self, row: &Row) -> bool {
+        self.form.questions.iter().enumerate().any(|(at, question)| {
             has_numbers_for_names(question, row)
                 && row.whole_number(row.cell(0)).is_none()
                 && self.registry.choices.contains_key(&(at, lookup_key(text(row.cell(0)))))
-        };
-        let is_empty = || row.cells.iter().all(|cell| cell.trim_ascii().is_empty());
-        // A voter called Sumner who gives scores is not a "sum" row.
-        let has_names = || self.form.questions.iter().any(|question| !question.holds.is_by_candidate());
-        row.malformed.is_some()
-            || !((!is_ballot_row(row) && (is_empty() || has_names() || row.cells.iter().any(is_total)))
-                || self.header.iter().any(|header| table::is_header(row, header))
-                || self.form.not_ballots.iter().any(|marker| text(row.cell(marker.column.0)) == marker.equals)
-                || self.form.questions.iter().enumerate().any(is_sum))
+        })
     }
 
     /// Appends the answers in `row`. An empty question is skipped, as it may not have been put to the voter, unless all
@@ -253,7 +276,7 @@ impl<'f> FormReader<'f> {
         let (mut first, mut ballots, mut answers) =
             (FxHashMap::default(), FxHashMap::<_, Vec<Answer>>::default(), Vec::new());
         while let Some(row) = sheet.next_row()? {
-            if row.malformed.is_some() || !self.is_ballot(&row) {
+            if row.malformed.is_some() || self.kind(&row) != RowKind::Ballot {
                 continue;
             }
             let voter = Some(self.form.voter_of(&row)).filter(|voter| !voter.is_empty());

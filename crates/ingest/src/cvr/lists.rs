@@ -12,6 +12,7 @@ use super::boxes::{self, Marked, are_typos};
 use super::ess::NameColumns;
 use super::rows::{AnswerCache, Rows};
 use super::table::{MarkLayout, is_header, read_answer};
+use super::total_rows::RowKind;
 use super::words::{
     is_abstention, is_answer, is_choice_header, is_form_header, is_in_word_list, is_marked, is_metadata_header,
     is_status_header, is_total, is_voter_header, mentions_votes, no_choice, starts_with_sum_word,
@@ -121,8 +122,8 @@ fn is_ballot<'c>(cells: impl Iterator<Item = &'c str>) -> bool {
     !(is_total(first.as_bytes()) || (starts_with_sum_word(first) && are_sums(filled.collect())))
 }
 
-/// Whether `row` is a ballot, rather than an empty row or a totals row. As a fast path, it accepts a row whose first
-/// byte cannot start "grand", "sum" or "total".
+/// Whether `row` is neither empty nor begins like a totals row. As a fast path, it accepts a row whose first byte
+/// cannot start "grand", "sum" or "total".
 pub(crate) fn is_ballot_row(row: &Row) -> bool {
     row.cells.get(0).and_then(<[u8]>::first).is_some_and(|first| begins_ballot(*first))
         || is_ballot(row.cells.iter().map(text))
@@ -437,8 +438,13 @@ pub(crate) fn read(list: ListLayout, mut sheet: Sheet, rest: Rows, sink: &mut dy
     let mark_indices = marks.iter().flatten().map(|mark| mark.column);
     let mut cache = AnswerCache::new(mark_indices.chain(cells.iter().flat_map(NameColumns::positions)));
     rest.read(&mut sheet, (cache.columns(), &[]), sink, |row: &Row, sink: &mut dyn BallotSink| {
-        let is_one = is_ballot_row(row) && !above.iter().any(|header| is_header(row, header));
-        if !is_one || is_candidate_total(row, &contests[first_named..], &cells) {
+        let is_labelled = !is_ballot_row(row);
+        let is_dropped =
+            sink.drops_by_label() && (is_labelled || is_candidate_total(row, &contests[first_named..], &cells));
+        if is_dropped
+            || above.iter().any(|header| is_header(row, header))
+            || (is_labelled && !RowKind::of_labelled(row).admit(row, sink))
+        {
             return Ok(false);
         }
         let answers = cache.answers(row, |all| {

@@ -29,6 +29,7 @@ mod redaction;
 mod rows;
 pub(crate) mod sums;
 mod table;
+pub(crate) mod total_rows;
 pub(crate) mod words;
 mod xml;
 

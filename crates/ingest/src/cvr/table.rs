@@ -10,7 +10,8 @@ use super::dominion_csv::{self, Header};
 use super::export::Parts;
 use super::redaction::{RedactedBallots, RedactionRule};
 use super::rows::{AnswerCache, Rows};
-use super::words::{is_marked, is_total, merged_ballot_count};
+use super::total_rows::RowKind;
+use super::words::{is_marked, merged_ballot_count};
 use super::{SAMPLE_BYTES, System, clear_ballot, ess, lists, mark_rows, ranks};
 
 use saylau_i18n::message::msg;
@@ -254,7 +255,7 @@ pub(crate) fn read(
     let mut redacted = RedactedBallots::default();
     let needed: Vec<usize> = status.iter().flat_map(clear_ballot::StatusColumns::columns).collect();
     rest.read(&mut sheet, (cache.columns(), &needed), sink, |row: &Row, sink: &mut dyn BallotSink| {
-        if columns.members.first().is_some_and(|&number| is_total(row.cell(number))) {
+        if !RowKind::in_export(row, columns.members.first().copied(), sink).admit(row, sink) {
             return Ok(false);
         }
         let unread = status.as_ref().is_some_and(|status| !status.is_readable(row));

@@ -161,6 +161,13 @@ pub(crate) fn starts_with_sum_word(cell: &str) -> bool {
     begins_with_any(cell, &["total", "sum", "итог", "всего", "барлығы", "жиыны"])
 }
 
+/// Whether `cell` consists only of words that label a total, as `Total ballots` does and `Total Energies` does not.
+pub(crate) fn is_total_label(cell: &str) -> bool {
+    let lower = cell.to_lowercase();
+    let mut words = lower.split(|c: char| !c.is_alphabetic()).filter(|word| !word.is_empty());
+    !lower.contains('@') && words.all(|word| list_words("total").contains(&word))
+}
+
 /// Whether `cell` starts like any label of a totals row, including `Grand total`.
 pub(crate) fn may_label_total(cell: &str) -> bool {
     starts_with_sum_word(cell) || begins_with_any(cell, &["grand"])

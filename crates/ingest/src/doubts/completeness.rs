@@ -140,7 +140,7 @@ fn empty_regions(scope: &Scope, contest: usize, count: &ContestCount) -> Vec<Fin
 const REGION_COUNTS: [(Date, usize); 3] = [(date(1998, 5, 6), 16), (date(2018, 6, 19), 17), (date(2022, 6, 8), 20)];
 
 /// Returns the number of Kazakhstan's regions on the given date.
-pub(crate) fn region_count_on(day: Date) -> Option<usize> {
+pub fn region_count_on(day: Date) -> Option<usize> {
     REGION_COUNTS.iter().rev().find(|(from, _)| *from <= day).map(|(_, regions)| *regions)
 }
 

@@ -43,7 +43,7 @@ pub(crate) fn read(tables: &mut [&mut Table], options: &Options, digests: Digest
         table.set_rows(Rows { counts: counts.into_iter().collect(), lines: Ints::default(), ..Rows::new(&coded, 0) });
         table.lowest = lowest;
         table.apply_filters();
-        mark_notes(table, &apart);
+        mark_notes(table, &apart)?;
         if let Some(column) = grouping.weight {
             take_weights(table, column, summary);
         }
@@ -111,7 +111,7 @@ pub(crate) fn min_cells(table: &Table) -> usize {
 }
 
 /// Marks repeated headers, signatures and empty rows as notes.
-fn mark_notes(table: &mut Table, apart: &[usize]) {
+fn mark_notes(table: &mut Table, apart: &[usize]) -> Result<(), Error> {
     let holds_votes =
         |role| matches!(role, Role::Choice | Role::Party | Role::Option | Role::Rank | Role::Preference | Role::Score);
     let votes = table.columns_where(holds_votes);
@@ -124,6 +124,7 @@ fn mark_notes(table: &mut Table, apart: &[usize]) {
             && !words::is_answer(&header)
             && !table.dropped.values().flatten().any(|cell| *cell == header)
             && table.values(column).iter().any(|value| value.text == header)
+            && is_only_in_headers(table, column)?
         {
             table.exclude(column, RowKind::Note, |cell| cell == header);
         }
@@ -131,9 +132,17 @@ fn mark_notes(table: &mut Table, apart: &[usize]) {
     let is_alone = |table: &Table, row: usize| (1..table.width()).all(|column| table.cell(row, column).is_empty());
     let is_signature =
         |row: &usize| !votes.contains(&0) && is_alone(table, *row) && words::has(table.cell(*row, 0), "signer");
-    let signatures: Vec<String> =
+    let mut signatures: BTreeSet<String> =
         table.counted.iter().filter(is_signature).map(|row| table.cell(row, 0).to_owned()).collect();
-    table.exclude(0, RowKind::Note, |cell| signatures.iter().any(|signature| signature == cell));
+    if !signatures.is_empty() {
+        // A station may be called `Chairman's Hall`.
+        table
+            .counted
+            .iter()
+            .filter(|row| !is_alone(table, *row))
+            .for_each(|row| _ = signatures.remove(table.cell(row, 0)));
+        table.exclude(0, RowKind::Note, |cell| signatures.contains(cell));
+    }
 
     // An empty row is not a blank ballot if every ballot has a number or a station.
     let is_empty = |row: usize| table.cell(row, 0).is_empty() && is_alone(table, row);
@@ -153,6 +162,18 @@ fn mark_notes(table: &mut Table, apart: &[usize]) {
             table.update_counted();
         }
     }
+    Ok(())
+}
+
+/// Returns `true` if every row that has the header of `column` in that column repeats another header too.
+fn is_only_in_headers(table: &Table, column: usize) -> Result<bool, Error> {
+    let Some(header) = table.head.header.last() else { return Ok(false) };
+    let ballots = table.scan(|has_ballot: &mut bool, record, _| {
+        let cell = |at: usize| clean(record.get(at).unwrap_or_default());
+        let repeats = |at: usize| at != column && words::normalise(&cell(at)) == words::normalise(header.cell(at));
+        *has_ballot |= cell(column) == header.cell(column) && !(0..table.width()).any(repeats);
+    })?;
+    Ok(!ballots.contains(&true))
 }
 
 /// Fetches a column's summary from the grouping pass, and returns `false` if there is none. `is_regular` means that the

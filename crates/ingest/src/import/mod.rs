@@ -25,6 +25,7 @@ pub(crate) mod manifest;
 mod options;
 pub(crate) mod paper;
 pub(crate) mod papers;
+mod people;
 pub(crate) mod places;
 mod profiles;
 mod question;
@@ -254,7 +255,7 @@ pub(crate) fn import_with(
     let reading = Reading::new(&tables, &contests, request);
     reading.assumptions.iter().for_each(|note| draft.assume(note));
     draft.format.source = sources::all(&contests, request);
-    draft.format.names_voters = tables.iter().any(|table| table.has(Role::Voter));
+    draft.format.names_voters = tables.iter().any(people::names_voters);
     draft.format.confirmed = asker.confirmed().to_vec();
     amend(&mut draft.format)?;
 

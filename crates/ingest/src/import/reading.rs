@@ -13,6 +13,7 @@ use super::paper::Meaning;
 use super::question::printable;
 use super::table::{RowKind, Table};
 use super::{Argument, Request, Role, ballots, group_by, joined};
+use super::{RowFilter, people};
 use crate::checks::listed;
 
 /// How many distinct values of a column are shown.
@@ -112,7 +113,12 @@ impl Reading {
             reading.tables.push(new);
         }
         for filter in &request.reading.filters {
-            reading.assumptions.push(msg!("rows-skipped", option = filter.option()));
+            let names_people = tables.iter().any(|table| {
+                table.filters.iter().any(|(column, own)| own == filter && people::may_name_people(table, *column, own))
+            });
+            let shown =
+                if names_people { RowFilter { value: "…".to_owned(), ..filter.clone() } } else { filter.clone() };
+            reading.assumptions.push(msg!("rows-skipped", option = shown.option()));
         }
         reading.assumptions.extend(describe_weights(tables));
         reading.notes.clone_from(&reading.assumptions);

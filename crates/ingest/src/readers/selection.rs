@@ -35,6 +35,11 @@ impl Selected {
         self.all += rows;
     }
 
+    /// Returns the number of data rows so far, selected or not.
+    pub(crate) fn all(&self) -> u64 {
+        self.all as u64
+    }
+
     /// Returns `true` if the last row belongs to the source.
     pub(crate) fn has_last(&self) -> bool {
         self.rows.ranges().last().is_some_and(|last| last.end == self.all)

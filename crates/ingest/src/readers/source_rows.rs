@@ -151,6 +151,8 @@ pub(crate) struct Tally {
     pub invalid: u64,
     /// Ballots with more marks than the voter has votes.
     pub overvoted: u64,
+    /// The number of ballots, if the other fields add up their weights. Otherwise 0.
+    pub weighted: u64,
     /// The ranking changes, if the ballots are counted in rounds.
     pub rankings: Option<Box<RankingChanges>>,
 }
@@ -167,7 +169,16 @@ pub(crate) struct RankingChanges {
 impl Tally {
     /// Creates an empty tally for a ballot paper with this many options.
     pub(crate) fn new(located: Located, options: usize) -> Self {
-        Self { located, votes: vec![0; options], valid: 0, blank: 0, invalid: 0, overvoted: 0, rankings: None }
+        Self {
+            located,
+            votes: vec![0; options],
+            valid: 0,
+            blank: 0,
+            invalid: 0,
+            overvoted: 0,
+            weighted: 0,
+            rankings: None,
+        }
     }
 
     /// Adds `ballots` ballots with the same mark.
@@ -180,6 +191,7 @@ impl Tally {
         if let Mark::Ranked(ranking) = mark {
             self.rankings.as_mut()?.removed.push((Arc::clone(ranking), ballots));
         }
+        self.weighted = self.weighted.saturating_sub(u64::from(ballots > 0));
         let mut succeeded = true;
         self.for_each_counter(mark, |number| match number.checked_sub(ballots) {
             Some(rest) => *number = rest,

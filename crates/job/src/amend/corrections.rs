@@ -8,6 +8,7 @@ use saylau_sources::error::{Error, ErrorKind};
 use saylau_tally::count::Account;
 use saylau_tally::election::{Contest, Election};
 use saylau_tally::finding::Code;
+use saylau_tally::text::{escape_cell, unescape_cell};
 use toml_edit::{Item, Table, value};
 
 use super::text::english_text;
@@ -248,7 +249,9 @@ fn check_contests(table: &SideTable, rows: &[Row], election: &Election) -> Resul
 fn format_table(rows: &[Row]) -> Vec<u8> {
     let width = CONSTITUENCY + usize::from(rows.iter().any(|row| !row.cells[CONSTITUENCY].is_empty()));
     let header = HEADERS.map(|names| names[0]);
-    to_csv(&header[..width], rows.iter().map(|row| &row.cells[..width])).into_bytes()
+    // Rows that the table already had are escaped.
+    let escape = |cell: &String| escape_cell(unescape_cell(cell)).into_owned();
+    to_csv(&header[..width], rows.iter().map(|row| row.cells[..width].iter().map(escape))).into_bytes()
 }
 
 /// Maps an error in the stored table back to the row that the user wrote.

@@ -37,16 +37,17 @@ pub fn senate(
     rounds: &[&[Determination]],
     appointed: Option<u64>,
 ) -> Result<Composition, CompositionError> {
-    senate_of_elections(edition, regions, &[rounds], appointed)
+    senate_of_elections(edition, (regions, &[]), &[rounds], appointed)
 }
 
 /// The Senate after several elections at once: each fills one seat of a region.
 ///
 /// Both senators of a region are elected on one day after a premature end of the Parliament, one for six years and one for three, and their
 /// votes are counted apart (Law on Elections, Art. 129). `elections` has the rounds of each, as [`senate`] takes them.
+/// `others` has the sitting senators of each region that the elections do not name.
 pub fn senate_of_elections(
     edition: &Edition,
-    regions: &[Region],
+    (regions, others): (&[Region], &[u64]),
     elections: &[&[&[Determination]]],
     appointed: Option<u64>,
 ) -> Result<Composition, CompositionError> {
@@ -65,9 +66,11 @@ pub fn senate_of_elections(
             let results = last.iter().filter_map(|last| last.get(&region.id).copied());
             in_region(edition, region, results, &mut flags)
         })
+        .chain(others.iter().copied().map(Ok))
         .collect::<Result<Vec<_>, _>>()?)?;
-    let seats =
-        (regions.len() as u64).checked_mul(edition.senators_per_region().value).ok_or(CompositionError::Overflow)?;
+    let seats = ((regions.len() + others.len()) as u64)
+        .checked_mul(edition.senators_per_region().value)
+        .ok_or(CompositionError::Overflow)?;
     if appointed.is_none() {
         flags.push(SEATS.step("appointed-not-known").with("seats", edition.appointed_senators().value));
     }

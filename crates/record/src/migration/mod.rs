@@ -20,16 +20,11 @@ use saylau_tally::text::Id;
 use crate::corrections::Corrections;
 use crate::reading::from_value;
 use crate::record::{Edition, FORMAT, Record};
-use crate::release::is_later;
+use crate::release::former_release;
 use crate::{canonical, digest};
 
 /// The format of releases up to 0.6.
 pub(crate) const FORMAT_1: &str = "saylau-record-1";
-
-/// Returns `true` if `program` is a release that left a tie in a Majilis constituency to a lot or a ruling.
-pub(crate) fn applies_former_law(program: &str) -> bool {
-    is_later("saylau 0.7.0", program)
-}
 
 /// Migrates the JSON of an election to the current format.
 pub(crate) fn migrate_election(election: &mut Value) {
@@ -80,9 +75,9 @@ fn migrate_members(record: &mut Value) {
         }
     }
     let day = record.pointer("/election/date").and_then(|day| Date::deserialize(day).ok());
-    let is_former = record.get("program").and_then(Value::as_str).is_some_and(applies_former_law);
+    let release = record.get("program").and_then(Value::as_str).and_then(former_release);
     if let Some(stored) = record.get_mut("edition")
-        && let Some(Ok(migrated)) = migrate_edition(stored, day, is_former).map(serde_json::to_value)
+        && let Some(Ok(migrated)) = migrate_edition(stored, day, release).map(serde_json::to_value)
     {
         *stored = migrated;
     }
@@ -134,7 +129,7 @@ struct StoredParameter {
 
 /// Rebuilds a stored edition from this release's data. An incorrect value, digest or name is preserved so that
 /// verification reports it.
-fn migrate_edition(value: &Value, day: Option<Date>, is_former: bool) -> Option<Edition> {
+fn migrate_edition(value: &Value, day: Option<Date>, release: Option<law::Release>) -> Option<Edition> {
     let stored = StoredEdition::deserialize(value).ok()?;
     let find_conflict = |known: &law::Parameter| {
         stored.parameters.iter().find(|entry| entry.key == known.key).filter(|entry| entry.value != known.value)
@@ -145,7 +140,7 @@ fn migrate_edition(value: &Value, day: Option<Date>, is_former: bool) -> Option<
         .and_then(law::Edition::on)
         .filter(|law| !law.parameters().iter().any(|entry| find_conflict(entry).is_some()));
     let known = in_force.or_else(|| law::Edition::on(stored.in_force_from))?;
-    let known = if is_former { law::Edition::former(known.name())? } else { known };
+    let known = release.map_or(Some(known), |release| law::Edition::former(known.name(), release))?;
     let mut edition = Edition::of(known).ok()?;
     for parameter in &mut edition.parameters {
         if let Some(other) = find_conflict(parameter) {

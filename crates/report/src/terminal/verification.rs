@@ -18,6 +18,9 @@ pub fn render_verification(verification: &Verification, language: Language) -> S
     let mut text = verdict(verification, &words).join("\n") + "\n";
     for check in &verification.checks {
         match check.status {
+            Status::Failed if let (CheckKind::Faults, Some(wrong)) = (check.kind, &verification.wrong) => {
+                let _ = writeln!(text, "✗ {} [{}]", wrong.fault.description().get(language), wrong.fault.code());
+            }
             Status::Failed => {
                 let _ = writeln!(
                     text,
@@ -55,6 +58,13 @@ pub fn render_verification(verification: &Verification, language: Language) -> S
     // Print the outcome so that users need not open the page, but only if the record verifies.
     for line in verification.outcome.iter().filter(|_| verification.passed()) {
         let _ = writeln!(text, "{}", visible(line.get(language)));
+    }
+    if let Some(wrong) = &verification.wrong {
+        let _ = writeln!(text, "{}", tr!(words, "fault-right-outcome"));
+        for line in &wrong.outcome {
+            let _ = writeln!(text, "    {}", visible(line.get(language)));
+        }
+        let _ = writeln!(text, "{}\n", tr!(words, "fault-remedy"));
     }
     if let Some(election) = &verification.election {
         // Name the election, because the same members may have signed others.
@@ -96,7 +106,10 @@ fn verdict(verification: &Verification, words: &Words) -> Vec<String> {
         }
         _ => key!("verdict-failed"),
     };
-    let mut first = vec![words.say_number(verdict, "failed", failed as u64)];
+    let mut first = match other_release.filter(|_| failed == 1 && verification.wrong.is_some()) {
+        Some(program) => vec![tr!(words, "verdict-wrong", program)],
+        None => vec![words.say_number(verdict, "failed", failed as u64)],
+    };
     first.extend(verification.provisional.then(|| tr!(words, "standing-provisional")));
     let what_if = |edition| tr!(words, "standing-what-if", name = visible(edition));
     first.extend(verification.other_edition.as_deref().map(what_if));

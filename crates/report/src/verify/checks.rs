@@ -275,8 +275,8 @@ fn check_outcome_csv(bytes: &[u8], record: &Record) -> Option<Difference> {
     Difference::from_lines(outcome_csv::FILE, &outcome_csv(record).unwrap_or_default(), bytes)
 }
 
-/// Returns the first difference in figures or outcomes between the recomputed result and one written by another
-/// release.
+/// Returns the first difference between the recomputed result and one written by another release, in anything that bears
+/// on its figures or status.
 pub(super) fn check_figures(
     stored: &StoredResult<Record>,
     record: &Record,
@@ -296,6 +296,29 @@ pub(super) fn check_figures(
             }
         })
         .or_else(|| json_difference("results", &rebuilt_record.results, &record.results))
+        .or_else(|| check_blocking(&rebuilt_record.findings, &record.findings))
+        .or_else(|| json_difference("acceptances", &rebuilt_record.acceptances, &record.acceptances))
+        .or_else(|| json_difference("expected", &rebuilt_record.expected, &record.expected))
+        .or_else(|| json_difference("corrections", &rebuilt_record.corrections, &record.corrections))
+        .or_else(|| json_difference("decisions", &rebuilt_record.decisions, &record.decisions))
+        .or_else(|| json_difference("parts", &rebuilt_record.parts, &record.parts))
+        .or_else(|| json_difference("lists", &rebuilt_record.lists, &record.lists))
+        .or_else(|| json_difference("deputies", &rebuilt_record.deputies, &record.deputies))
+        .or_else(|| json_difference("commission", &rebuilt_record.commission, &record.commission))
+        .or_else(|| json_difference("replaces", &rebuilt_record.replaces, &record.replaces))
+        .or_else(|| json_difference("earlier", &rebuilt_record.earlier, &record.earlier))
+        .or_else(|| json_difference("completes", &rebuilt_record.completes, &record.completes))
+        .or_else(|| json_difference("previous", &rebuilt_record.previous, &record.previous))
+}
+
+/// Compares the blocking findings and the rows that were set aside. Warnings and notes differ between releases.
+pub(crate) fn check_blocking(rebuilt: &FindingsRecord, recorded: &FindingsRecord) -> Option<Difference> {
+    let [expected, found] = [rebuilt, recorded].map(|findings| {
+        let blocking = findings.counts.iter().filter(|count| count.severity == Severity::Blocking);
+        blocking.map(|count| (&count.code, [count.found, count.accepted])).collect::<BTreeMap<_, _>>()
+    });
+    json_difference("findings.counts, blocking and accepted by code", &expected, &found)
+        .or_else(|| json_difference("findings.rows_set_aside", &rebuilt.rows_set_aside, &recorded.rows_set_aside))
 }
 
 /// Finds the first input that has changed. Digests that were withheld are ignored.

@@ -5,6 +5,7 @@
 //! compared byte for byte. A check that cannot run is reported as not checked, never as passed.
 
 mod checks;
+mod faults;
 mod stored;
 mod verification;
 
@@ -25,13 +26,15 @@ use saylau_record::certification::Certification;
 use saylau_record::error::Error;
 use saylau_record::record::Record;
 use saylau_record::release::is_later;
+use saylau_record::secrecy::MergedRow;
 use saylau_record::state::State;
 
 pub(crate) use self::checks::{
-    check_browser_verifier, check_findings, check_inputs_list, check_page, check_rejected, check_same_inputs,
-    file_difference,
+    check_blocking, check_browser_verifier, check_findings, check_inputs_list, check_page, check_rejected,
+    check_same_inputs, file_difference,
 };
 use self::checks::{check_figures, run_record_check};
+pub use self::faults::{Fault, WrongResult};
 pub(crate) use self::stored::{CheckOutcome, Recomputed, StoredResult, Verifiable};
 pub use self::verification::{Check, CheckKind, Status, Verification};
 
@@ -84,6 +87,31 @@ impl Unverified {
     pub fn verify(&self, recomputed: Option<&Certification>) -> Result<Verification, Error> {
         verify_stored(&self.0, recomputed)
     }
+
+    /// Fails a `verification` that found the result unaltered if the `right` count of its inputs has other sums.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the documents of `right` cannot be rendered.
+    pub fn compare_with_right_count(
+        &self,
+        verification: &mut Verification,
+        right: &Certification,
+    ) -> Result<(), Error> {
+        let Some(record) = self.record() else { return Ok(()) };
+        if let Some(found) = faults::in_sums(record, Documents::of(&as_published(right, record))?.record()) {
+            verification.report_fault(found);
+        }
+        Ok(())
+    }
+}
+
+/// Returns `certification` with the rows merged as in `record`, since that is the publisher's choice.
+fn as_published<'c>(certification: &Certification<'c>, record: &Record) -> Certification<'c> {
+    let mut certification = certification.clone();
+    certification.secrecy.merging = record.merging();
+    certification.secrecy.kept = record.secrecy.merged.iter().map(MergedRow::group).collect();
+    certification
 }
 
 /// Verifies a result that is already in memory, so that the caller can go on to use exactly the bytes that were
@@ -97,11 +125,8 @@ pub(crate) fn verify_stored(
     let rebuilt = match recomputed {
         None => None,
         Some(certification) => {
-            let mut certification = certification.clone();
-            if let Some(record) = stored.record() {
-                // Merging rows is the publisher's choice, so follow the record.
-                certification.secrecy.merging = record.merging();
-            }
+            let certification =
+                stored.record().map_or_else(|| certification.clone(), |record| as_published(certification, record));
             let documents = Documents::of(&certification)?;
             if let Some(record) = stored.record().filter(|record| record.other_release().is_some()) {
                 Some(Recomputed::Figures(check_figures(stored, record, &certification, &documents)))
@@ -132,6 +157,9 @@ pub(crate) fn verify_stored(
         })?;
     verification.state = stored.record().map(|record| State::new(record, signatures.as_ref()));
     verification.signatures = signatures;
+    if let Some(found) = stored.record().filter(|_| verification.passed()).and_then(faults::in_outcomes) {
+        verification.report_fault(found);
+    }
     Ok(verification)
 }
 

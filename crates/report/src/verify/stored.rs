@@ -275,6 +275,7 @@ impl<R: Verifiable> StoredResult<R> {
             outcome: record.map_or_default(translated_outcome),
             other_release: other_release.map(str::to_owned),
             counts_copy: record.is_some_and(Verifiable::counts_copy),
+            wrong: None,
         })
     }
 

@@ -1,6 +1,6 @@
 //! The outcome of a verification, and the further requirements that a user can place on it.
 
-use super::{file_difference, verify};
+use super::{WrongResult, file_difference, verify};
 use crate::documents::find_disclosure;
 use saylau_i18n::message::{Message, msg};
 use saylau_record::difference::{Difference, difference};
@@ -47,12 +47,25 @@ pub struct Verification {
     /// Whether figures were counted from a copy of an input file, as releases up to 0.6.0 did for some layouts. No
     /// check compares the figures of the copy with those of its original.
     pub counts_copy: bool,
+    /// The fault and the right outcome, if the result is unaltered but its release got it wrong.
+    pub wrong: Option<WrongResult>,
 }
 
 impl Verification {
     /// Returns `true` if no check failed.
     pub fn passed(&self) -> bool {
         !self.checks.iter().any(|check| check.status == Status::Failed)
+    }
+
+    /// Returns `true` if no check failed, apart from that for [faults](super::Fault) of the result's release.
+    pub fn is_unaltered(&self) -> bool {
+        self.checks.iter().all(|check| check.status != Status::Failed || check.kind == CheckKind::Faults)
+    }
+
+    pub(super) fn report_fault(&mut self, (wrong, difference): (WrongResult, Difference)) {
+        self.checks.retain(|check| check.kind != CheckKind::Faults);
+        self.fail(CheckKind::Faults, difference);
+        self.wrong = Some(wrong);
     }
 
     /// Fails the verification unless the result names an independently known commission and enough of its members have
@@ -157,7 +170,8 @@ impl Verification {
                 );
                 return Ok(());
             }
-            if let Some(failed) = earlier.first_failure() {
+            // A result that its release got wrong is put right by replacing it.
+            if let Some(failed) = earlier.first_failure().filter(|_| !earlier.is_unaltered()) {
                 let found = failed.difference.as_ref().map_or_default(Difference::to_string);
                 self.fail(CheckKind::Former, difference(&file, "", msg!("expected-verified-result"), &found));
                 return Ok(());
@@ -257,6 +271,8 @@ pub enum CheckKind {
     /// The inputs reproduce the result: byte for byte if this release wrote it, and otherwise in its figures and
     /// outcomes.
     Inputs,
+    /// No known fault of the release that wrote the result made it wrong. It is listed only if it fails.
+    Faults,
     /// The earlier results form the chain of replacements that their records claim.
     Former,
     /// The audited result verifies and has the digest that the audit names.
@@ -332,6 +348,7 @@ impl CheckKind {
             Self::Corrections => "corrections",
             Self::Signatures => "signatures",
             Self::Inputs => "inputs",
+            Self::Faults => "faults",
             Self::Former => "former",
             Self::Audited => "audited",
             Self::Audit => "audit",

@@ -15,6 +15,7 @@ const CHECKS = [
   { id: "secrecy", run: checkSecrecy, needs: ["sums", "findings"], when: r => r.record.secrecy.min_ballots.some(n => n > 0) || r.findings.some(ofSecrecy) },
   { id: "rejected", run: checkRejected, needs: ["form"] },
   { id: "certified", run: checkCertified, needs: ["form", "findings"] },
+  { id: "report", run: checkReport, needs: ["sums", "law"] },
   { id: "signatures", run: checkSignatures, needs: ["form"], when: r => !!r.record.commission || [...r.files.keys()].some(n => n.startsWith("signatures/")) },
 ];
 

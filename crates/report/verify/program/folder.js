@@ -64,7 +64,7 @@ function readRecord({ files }, format, schema) {
 
 /** Checks that every input has a digest, or that none but the definition has one if a digest would allow hidden votes to be guessed. */
 function checkWithheld({ secrecy, sources }) {
-  const secret = secrecy.merged.length > 0 || secrecy.names_voters === true || secrecy.withholds_annulled === true;
+  const secret = secrecy.merged.length > 0 || secrecy.names_voters === true || secrecy.withholds_annulled === true || secrecy.held !== undefined;
   const valid = ({ path, sha256: digest, bytes }) => digest === undefined ? secret && bytes === 0 : !secret || path === "election.toml";
   const odd = sources.find(source => !valid(source));
   if (odd) fail("digest-withheld", `record.sources (${odd.path})`, secret ? undefined : "…", shown(odd.sha256));

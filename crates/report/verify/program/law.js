@@ -166,6 +166,10 @@ function ballotsInBoxes(c, accounts = c.accounts, stations = c.stations, votes =
 function base(c, kind, citation, validCitation) {
   if (c.supposedBase !== undefined) return c.supposedBase;
   if ((c.contest.votes_each ?? 1) > 1) {
+    if (c.contest.kind.custom?.rule === "party-list" && !c.isFormer) {
+      c.step(citation, "base-votes", { base: value.number(c.votes) });
+      return c.votes;
+    }
     // Several votes a voter do not say how many ballots there are.
     const name = kind === "valid" ? "valid" : "in_boxes";
     const ballots = c.stations === 0 ? 0n : c.account(name);
@@ -890,8 +894,8 @@ function checkPaper({ kind, ranked, round }, place, listSeats) {
   if (!ranked && (!fits || (!free && (place.seats ?? seats) !== seats))) throw new Impossible("ballot-paper", { contest: place.id, options: place.options, seats: place.seats });
 }
 
-/** Every contest of an election decided again from its sums. */
-function decideElection(record) {
+/** Every contest of an election decided again from its sums; with `isFormer`, as releases up to 0.7 read the law. */
+function decideElection(record, isFormer = isBefore080(record)) {
   const { election, sums } = record;
   const parameters = new Map(record.edition.parameters.map(p => [p.key, p]));
   const decisions = record.decisions.map(d => ({ ...d }));
@@ -918,6 +922,7 @@ function decideElection(record) {
       checkPaper(contest, place, parameters.get("list-seats").value);
       c.paths = sum.paths?.[place.id];
       c.nation = nation;
+      c.isFormer = isFormer;
       const first = before && before.find(d => d.constituency === place.id);
       if (isAnnulled(c)) return { constituency: place.id, outcome: leaveOpen(c, since), steps: c.steps, flags: c.flags };
       // Ranked ballots are counted by their first preferences; whom the others elect is not known.

@@ -2,6 +2,22 @@
 
 /** Whether a release up to 0.6 wrote the record. @param {{ program: string }} record */
 const isBefore070 = ({ program }) => /^saylau 0\.[1-6]\./.test(program);
+/** Whether a release up to 0.7 wrote the record. @param {{ program: string }} record */
+const isBefore080 = ({ program }) => /^saylau 0\.[1-7]\./.test(program);
+
+/**
+ * Fails with `reason` if an outcome in `results` is not the one of the record.
+ * @param {any} record @param {any[]} results @param {string} reason
+ */
+function compareOutcomes(record, results, reason) {
+  results.forEach(({ contest, determinations }, i) => determinations.forEach(({ constituency, outcome: expected }, k) => {
+    const found = record.results[i].determinations[k].outcome;
+    if (sameAs(expected, found)) return;
+    const wrong = firstDifference(expected, found, `record.results[${i}].determinations[${k}].outcome`);
+    const difference = new Difference(reason, `${contest}, ${constituency}: ${wrong.path}`, shown(expected), shown(found));
+    throw Object.assign(difference, { outcomes: { contest, constituency, expected, found } });
+  }));
+}
 
 function checkEdition({ record }) {
   const { edition, election } = record;
@@ -26,16 +42,12 @@ function checkLaw({ files, record }) {
     if (!(thrown instanceof Impossible)) throw thrown;
     return fail(`law-${thrown.reason}`, thrown.reason === "paths" ? "record.sums" : "record.decisions", undefined, shown(thrown.about));
   }
+  compareOutcomes(record, mine, "outcome");
   let steps = 0, determinations = 0;
   mine.forEach(({ contest, determinations: list }, i) => list.forEach((expected, k) => {
     const found = record.results[i].determinations[k];
     const where = `${contest}, ${expected.constituency}`;
     const path = `record.results[${i}].determinations[${k}]`;
-    if (!sameAs(expected.outcome, found.outcome)) {
-      const wrong = firstDifference(expected.outcome, found.outcome, `${path}.outcome`);
-      const difference = new Difference("outcome", `${where}: ${wrong.path}`, shown(expected.outcome), shown(found.outcome));
-      throw Object.assign(difference, { outcomes: { contest, constituency: expected.constituency, expected: expected.outcome, found: found.outcome } });
-    }
     const round = firstDifference(expected.rounds ?? null, found.rounds ?? null, `${path}.rounds`);
     if (round) fail("round", `${where}: ${round.path}`, round.expected, round.found);
     for (const kind of ["steps", "flags"]) {
@@ -51,5 +63,18 @@ function checkLaw({ files, record }) {
     determinations += 1;
   }));
   checkOutcomeTable({ files, record });
+  if (isBefore080(record)) checkFaults(record);
   return { determinations, steps };
+}
+
+/** Fails if today's reading of the law gives another outcome than the release that wrote the record. @param {any} record */
+function checkFaults(record) {
+  let today;
+  try {
+    today = decideElection(record, false);
+  } catch (thrown) {
+    if (thrown instanceof Impossible) return;
+    throw thrown;
+  }
+  compareOutcomes(record, today, "release-fault");
 }

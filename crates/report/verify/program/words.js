@@ -25,6 +25,7 @@ const WORDS = {
     },
     figure: { stations: "учаске саны", recorded: "{n} (record.json файлында)", added: "{n} (results.csv учаскелерінің қосындысы)", written: "{n} (осы жолда)" },
     verdict: {
+      pageUnchecked: "report.html бетінің толық мәтіні тексерілген жоқ. Осы беттегі қорытындыға сүйеніңіз.",
       missing: "Кейбір файлдар жоқ. Нәтиженің қалтасын толық әкеліңіз", incomplete: "Сіз берген деректердің бәрі тексерілген жоқ", figuresOnly: "Сіз жазған бақылау сомасы тек сандарды растайды",
       otherVersion: "Бұл бет record.json файлының осындай құрылымын білмейді. Нәтижені saylau бағдарламасының басқа нұсқасы жасаған болса, оны сол нұсқаның verify.html бетімен тексеріңіз.",
       held: "Айырма табылмады", failed: "Нәтиже расталмады", certified: "Бекітілді: сіз сенетін комиссияның {all} мүшесінің {n} мүшесі қол қойды.", replaces: "{sha256} нәтижесін алмастырады.", claimed: "Түпкілікті санау. Нәтиженің өз сөзінше, {all} мүшенің {n} мүшесі қол қойды, ал оған кілтті кез келген адам жаза алады: комиссия жариялаған бақылау сомасын жоғарыға жазыңыз.", ownRule: "Қазақстан заңы бойынша емес, ұйымдастырушылардың өз ережесі бойынша шешілді: {contests}.", final: "Нәтиже алдын ала емес.", open: "Нәтиже алдын ала жасалған.",
@@ -43,6 +44,7 @@ const WORDS = {
       relations: ["Учаске хаттамаларындағы қайшылықтардың бәрі ескертулерде бар", "{stations} учаске жолы қаралды."],
       secrecy: ["Дауыс құпиясын ашатын жолдардың бәрінде ескерту бар", "{warnings} ескерту және {merged} біріктірілген жол бар; шегі — {bound} бюллетень."],
       rejected: ["Оқылған әр жол есепке алынды немесе неге алынбағаны көрсетілді", "{rows} жол есепке алынбады."],
+      report: ["report.html беті осы нәтиженің жеңімпаздары мен дауыстарын көрсетеді", ""],
       certified: ["Бекітуге ештеңе кедергі емес", ""],
       checksum: ["Сіз жазған бақылау сомасы осы нәтижеге сәйкес", ""],
       settled: ["Ашық қалған ештеңе жоқ", ""],
@@ -56,7 +58,7 @@ const WORDS = {
       "audit-signatures": ["Қолмен тексерудің қолтаңбалары соныкі", ""],
     },
     never: {
-      report: "report.html беті record.json ішіндегіні көрсете ме (тек бақылау сомасы тексеріледі).",
+      report: "report.html бетінің толық мәтіні: оны «saylau verify НӘТИЖЕ» тексереді.",
       counting: "Учаскелердің сандары бастапқы файлдардан дұрыс алынған ба: оны «saylau verify RESULT --inputs INPUTS» тексереді.",
       itself: "Осы беттің өзі: оны сенімді жерден алыңыз.",
       nearness: "Қорытынды қаншалықты жақын болғаны және не анық екені: тек жазылу түрі қаралады.",
@@ -101,7 +103,7 @@ const WORDS = {
       "row-account": "бос болуға тиіс ұяшық", "row-option": "бұл бюллетеньде жоқ таңдау", "row-twice": "учаске екі рет тұр", "row-merged-missing": "біріктірілген жол жоқ", "row-missing": "жол жоқ", "row-unknown": "артық жол",
       sum: "учаске жолдары бұл қосындыны бермейді", "row-sum": "қосынды жолы учаскелердің қосындысы емес", overflow: "сан тым үлкен", root: "учаскелерден басқа бақылау сомасы шығады",
       "edition-unknown": "мұндай редакция жоқ", "edition-day": "редакцияның күні басқа", parameter: "параметр заңдағыдай емес", "edition-digest": "параметрлердің бақылау сомасы басқа",
-      outcome: "заң бұл сандардан басқа нәтиже шығарады", comparison: "салыстыру басқа болуға тиіс", step: "қадам заңдағыдай емес", flag: "белгі заңдағыдай емес",
+      outcome: "заң бұл сандардан басқа нәтиже шығарады", report: "report.html бетінде record.json ішіндегіден басқа нәрсе жазылған", "release-fault": "нәтиже өзгертілмеген, бірақ оны жазған saylau нұсқасы заңды қате қолданған", comparison: "салыстыру басқа болуға тиіс", step: "қадам заңдағыдай емес", flag: "белгі заңдағыдай емес",
       "law-paths": "жолдар осы бюллетеньдердің есебіне сәйкес емес", round: "жолдардан кезеңнің басқа сандары шығады",
       "law-no-rule": "бұл редакцияда мұндай дауыс берудің ережесі жоқ", "law-ballot-paper": "бюллетень бұл дауыс беруге сәйкес емес", "law-decision-not-asked": "шешім сұралмаған сұраққа жауап береді", "law-decision-about-others": "шешім сұрақтағыдан басқалар туралы",
       "law-decision-chooses-otherwise": "шешім керегінен басқаша таңдайды", "law-no-first-round": "бірінші тур жоқ", "law-reading-by-lot": "заңның не айтатыны жеребемен шешілген", "law-no-second-round-called": "бірінші тур екіншісін тағайындамаған", "law-second-ballot": "екінші турдың бюллетенінде басқалар",
@@ -144,6 +146,7 @@ const WORDS = {
     },
     figure: { stations: "число участков", recorded: "{n} (в record.json)", added: "{n} (сумма участков в results.csv)", written: "{n} (в этой строке)" },
     verdict: {
+      pageUnchecked: "Полный текст report.html не проверен. Полагайтесь на исход, указанный на этой странице.",
       missing: "Не хватает файлов. Перетащите папку результата целиком", incomplete: "Проверено не всё, что вы передали", figuresOnly: "Ваша контрольная сумма подтверждает только числа",
       otherVersion: "Эта страница не знает record.json с таким строением. Если результат составила другая версия saylau, проверьте его страницей verify.html той версии.",
       held: "Различий не найдено", failed: "Результат не подтверждён", certified: "Утверждено: {n|подписал|подписали|подписали} {n} из {all} {all|члена|членов|членов} комиссии, которой вы доверяете.", replaces: "Заменяет результат {sha256}.", claimed: "Окончательный подсчёт. По словам самого результата, {n|подписал|подписали|подписали} {n} из {all} {all|члена|членов|членов} комиссии, но ключи в него может вписать кто угодно: укажите выше контрольную сумму, которую опубликовала комиссия.", ownRule: "Решено по собственному правилу организаторов, а не по закону Казахстана: {contests}.", final: "Результат не предварительный.", open: "Результат предварительный.",
@@ -162,6 +165,7 @@ const WORDS = {
       relations: ["Все противоречия в протоколах участков есть среди замечаний", "{stations|Просмотрена|Просмотрены|Просмотрено} {stations} {stations|строка|строки|строк} участков."],
       secrecy: ["У каждой строки, раскрывающей тайну голосования, есть предупреждение", "{warnings} {warnings|предупреждение|предупреждения|предупреждений} и {merged} {merged|объединённая строка|объединённые строки|объединённых строк}; граница — {bound} {bound|бюллетень|бюллетеня|бюллетеней}."],
       rejected: ["Каждая прочитанная строка учтена, или указано, почему нет", "Не {rows|учтена|учтены|учтено} {rows} {rows|строка|строки|строк}."],
+      report: ["report.html показывает победителей и голоса этого результата", ""],
       certified: ["Ничто не препятствует утверждению", ""],
       checksum: ["Указанная вами контрольная сумма соответствует этому результату", ""],
       settled: ["Ничего не осталось открытым", ""],
@@ -175,7 +179,7 @@ const WORDS = {
       "audit-signatures": ["Подписи под проверкой вручную – её подписи", ""],
     },
     never: {
-      report: "Показывает ли страница report.html то, что сказано в record.json (проверяется только её контрольная сумма).",
+      report: "Полный текст report.html: его проверяет «saylau verify РЕЗУЛЬТАТ».",
       counting: "Верно ли взяты числа участков из исходных файлов: это проверяет «saylau verify RESULT --inputs INPUTS».",
       itself: "Сама эта страница: берите её там, где вы ей доверяете.",
       nearness: "Насколько близок был исход и что уже ясно: смотрится только форма записи.",
@@ -220,7 +224,7 @@ const WORDS = {
       "row-account": "ячейка должна быть пустой", "row-option": "этого варианта нет в бюллетене", "row-twice": "участок стоит дважды", "row-merged-missing": "нет объединённой строки", "row-missing": "строки нет", "row-unknown": "лишняя строка",
       sum: "строки участков не дают этой суммы", "row-sum": "строка сумм не равна сумме участков", overflow: "слишком большое число", root: "участки дают другую контрольную сумму",
       "edition-unknown": "такой редакции нет", "edition-day": "день редакции другой", parameter: "параметр не такой, как в законе", "edition-digest": "контрольная сумма параметров другая",
-      outcome: "по закону из этих чисел следует другой исход", comparison: "сравнение должно быть другим", step: "шаг не такой, как по закону", flag: "пометка не такая, как по закону",
+      outcome: "по закону из этих чисел следует другой исход", report: "страница report.html говорит не то, что record.json", "release-fault": "результат не изменён, но записавшая его версия saylau неверно применила правила", comparison: "сравнение должно быть другим", step: "шаг не такой, как по закону", flag: "пометка не такая, как по закону",
       "law-paths": "пути не соответствуют подсчёту этих бюллетеней", round: "из путей следуют другие числа раунда",
       "law-no-rule": "в этой редакции нет правила для такого голосования", "law-ballot-paper": "бюллетень не подходит этому голосованию", "law-decision-not-asked": "решение отвечает на вопрос, которого нет", "law-decision-about-others": "решение о других, чем вопрос",
       "law-decision-chooses-otherwise": "решение выбирает не столько или не тех", "law-no-first-round": "нет первого тура", "law-reading-by-lot": "то, что говорит закон, решено жребием", "law-no-second-round-called": "первый тур не ведёт ко второму", "law-second-ballot": "в бюллетене второго тура другие",
@@ -263,6 +267,7 @@ const WORDS = {
     },
     figure: { stations: "number of stations", recorded: "{n} (in record.json)", added: "{n} (the sum of the stations in results.csv)", written: "{n} (in this line)" },
     verdict: {
+      pageUnchecked: "The full text of report.html was not checked. Rely on the outcome that this page shows.",
       missing: "Files are missing. Drop the whole folder of the result", incomplete: "Not everything that you gave was checked", figuresOnly: "Your checksum confirms only the figures",
       otherVersion: "This page knows no record.json of this shape. If another version of saylau wrote the result, check it with the verify.html of that version.",
       held: "The result checks out", failed: "The result is not verified", certified: "Certified: signed by {n} of the {all} {all|member|members} of the commission that you trust.", replaces: "It replaces the result {sha256}.", claimed: "Final count. The result lists signatures from {n} of {all} {all|member|members}, but anybody can write keys into a result: give the checksum above that the commission published.", ownRule: "Decided by the organizers’ own rule, not by the law of Kazakhstan: {contests}.", final: "The result is not provisional.", open: "The result is provisional.",
@@ -281,6 +286,7 @@ const WORDS = {
       relations: ["Every contradiction in the stations' protocols is among the remarks", "{stations} {stations|row of a station was|rows of stations were} looked at."],
       secrecy: ["Every row that gives the secret of a vote away has its warning", "{warnings} {warnings|warning|warnings} and {merged} merged {merged|row|rows}; the limit is {bound} {bound|ballot|ballots}."],
       rejected: ["Every row that was read is counted, or it says why not", "{rows} {rows|row was|rows were} not counted."],
+      report: ["report.html shows the winners and votes of this result", ""],
       certified: ["Nothing stands against the certification", ""],
       checksum: ["The checksum that you entered matches this result", ""],
       settled: ["Nothing is left open", ""],
@@ -294,7 +300,7 @@ const WORDS = {
       "audit-signatures": ["The signatures on the audit are of it", ""],
     },
     never: {
-      report: "Whether the page report.html shows what record.json says (only its checksum is checked).",
+      report: "The full text of report.html: “saylau verify RESULT” checks that.",
       counting: "Whether the figures of the stations were taken rightly from the inputs: “saylau verify RESULT --inputs INPUTS” checks that.",
       itself: "This page itself: take it from somewhere you trust.",
       nearness: "How close the outcome was and what is certain: only the form of these parts is looked at.",
@@ -339,7 +345,7 @@ const WORDS = {
       "row-account": "the cell must be empty", "row-option": "this option is not on the ballot paper", "row-twice": "the station stands twice", "row-merged-missing": "a merged row is missing", "row-missing": "a row is missing", "row-unknown": "a row too many",
       sum: "the rows of stations do not add up to this sum", "row-sum": "the row of a sum is not the sum of the stations", overflow: "the number is too large", root: "the stations give another checksum",
       "edition-unknown": "there is no such version of the law", "edition-day": "this version of the law has another first day", parameter: "the parameter is not that of the law", "edition-digest": "the checksum of the parameters is another one",
-      outcome: "by the law another outcome follows from these figures", comparison: "the comparison should be another one", step: "the step is not the one of the law", flag: "the flag is not the one of the law",
+      outcome: "by the law another outcome follows from these figures", report: "report.html tells another story than record.json", "release-fault": "the result is unaltered, but the version of saylau that wrote it applied the rules wrongly", comparison: "the comparison should be another one", step: "the step is not the one of the law", flag: "the flag is not the one of the law",
       "law-paths": "the paths are not those of a count of these ballots", round: "the paths give other figures for a round",
       "law-no-rule": "this version of the law has no rule for such a vote", "law-ballot-paper": "the ballot paper does not fit this kind of vote", "law-decision-not-asked": "the decision answers no question that is open", "law-decision-about-others": "the decision is about others than the question",
       "law-decision-chooses-otherwise": "the decision chooses other than it may", "law-no-first-round": "there is no first round", "law-reading-by-lot": "what the law says is drawn by lot", "law-no-second-round-called": "the first round leads to no runoff", "law-second-ballot": "the ballot paper of the second round holds others",
@@ -500,11 +506,24 @@ function standing(record, signatures, language) {
   return lines;
 }
 
+/** The most outcomes that a verdict lists. More are listed below it. */
+const MAX_VERDICT_OUTCOMES = 6;
+
+/** Returns a line for each outcome of a record, or none if there are too many. @param {object} record @param {string} language */
+function outcomeLines(record, language) {
+  const contests = tellOutcomes(record, language);
+  const lines = contests.flatMap(({ title, outcomes }) => outcomes.map(({ place, text }) => {
+    const label = [contests.length > 1 && title, place].filter(Boolean).join(", ");
+    return label ? `${label}: ${text}` : text;
+  }));
+  return lines.length > MAX_VERDICT_OUTCOMES ? [] : lines;
+}
+
 /**
  * Returns the verdict over all checks. Its tone is "good" only if everything that the reader gave was checked and agrees, "bad" if anything differs,
  * and otherwise "open".
  * @param {object[]} checks @param {object | undefined} record @param {string} language
- * @returns {{ tone: "good" | "open" | "bad", isComplete: boolean, title: string, lines: string[] }}
+ * @returns {{ tone: "good" | "open" | "bad", isComplete: boolean, hasOutcomes?: boolean, title: string, lines: string[] }}
  */
 function verdictOf(checks, record, language) {
   const words = WORDS[language].verdict;
@@ -520,9 +539,10 @@ function verdictOf(checks, record, language) {
   const caveat = unchecked.length ? words.incomplete
     : checks.some(c => c.id === "proof" && !c.facts.trusted) ? words.proofUntrusted
       : matches === "count" ? words.figuresOnly : undefined;
+  const outcomes = record ? outcomeLines(record, language) : [];
   const lines = [
-    ...counts, ...unchecked.flatMap(c => tell(c, language, record).lines),
+    ...outcomes, ...(record ? [words.pageUnchecked] : []), ...counts, ...unchecked.flatMap(c => tell(c, language, record).lines),
     ...(record ? standing(record, factsOf("signatures"), language) : []), ...(matches ? [WORDS[language].matches[matches]] : []),
   ];
-  return { tone: caveat || record?.provisional ? "open" : "good", isComplete: !unchecked.length, title: caveat ?? (isResult ? words.held : words.proof), lines };
+  return { tone: caveat || record?.provisional ? "open" : "good", isComplete: !unchecked.length, hasOutcomes: outcomes.length > 0, title: caveat ?? (isResult ? words.held : words.proof), lines };
 }

@@ -37,6 +37,14 @@ pub(super) fn resolve_base(
     base: Base,
     citation: &Citation,
 ) -> Result<Result<ResolvedBase, Account>, Error> {
+    if tally.has_base_of_votes {
+        let base = tally.votes_cast()?;
+        return Ok(Ok(ResolvedBase {
+            base,
+            step: citation.step("base-votes").with("base", base),
+            alternatives: Vec::new(),
+        }));
+    }
     if tally.contest.votes_each > 1 {
         return Ok(resolve_multi_vote_base(tally, base, citation));
     }

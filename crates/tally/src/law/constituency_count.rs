@@ -18,6 +18,8 @@ pub(super) struct ConstituencyCount<'a> {
     pub(super) count: Cow<'a, Count>,
     pub(super) paths: Option<&'a [Path]>,
     pub(super) settings: &'a ListSettings,
+    /// Whether shares are of the votes although each voter has several.
+    pub(super) has_base_of_votes: bool,
 }
 
 impl<'a> ConstituencyCount<'a> {
@@ -40,7 +42,7 @@ impl<'a> ConstituencyCount<'a> {
             });
         }
         let paths = sums.paths.get(&constituency.id).map(Vec::as_slice);
-        Ok(Self { contest, constituency, count, paths, settings })
+        Ok(Self { contest, constituency, count, paths, settings, has_base_of_votes: false })
     }
 
     pub(super) fn votes(&self) -> &[u64] {

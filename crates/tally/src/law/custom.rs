@@ -1,13 +1,15 @@
 //! Contests under a custom rule from the election file. These cover other countries, and local self-administration,
 //! whose election procedure is set locally (Art. 89(2)).
 
+use std::borrow::Cow;
+
 use super::annulment::decide_quorum;
 use super::base::{
     ballots_in_boxes, build_determination, decide_with_base, determine, missing_figure_determination, outcome_options,
     resolve_base,
 };
 use super::constituency_count::{ConstituencyCount, Trace};
-use super::edition::{Provision, SingleList};
+use super::edition::{Edition, Provision, SingleList};
 use super::electorate::{eligible_voters, missing_figure_outcome};
 use super::lists::ListRule;
 use super::national::NationalTotals;
@@ -29,12 +31,15 @@ use crate::text::Id;
 /// not show which. The outcome is then unresolved until the names are provided.
 pub(super) fn decide_first_round(
     tally: &ConstituencyCount,
-    rule: &CustomRule,
+    (rule, edition): (&CustomRule, &Edition),
     nation: Option<&NationalTotals>,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
+    let has_base_of_votes =
+        matches!(rule, CustomRule::PartyList { .. }) && tally.contest.votes_each > 1 && edition.release().is_none();
     let determination = decide_with_quorum(tally, None, tally.contest.quorum, replay, |replay| {
-        apply_rule(tally, rule, nation, replay)
+        let tally = ConstituencyCount { count: Cow::Borrowed(&tally.count), has_base_of_votes, ..*tally };
+        apply_rule(&tally, rule, nation, replay)
     })?;
     let write_ins: Vec<Id> = tally.with_role(Role::WriteIn).map(|index| tally.id(index)).collect();
     if !outcome_options(&determination.outcome).iter().any(|option| write_ins.contains(option)) {

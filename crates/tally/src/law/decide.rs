@@ -273,7 +273,7 @@ fn first_round(
             };
             referendum::decide(tally, &regions, edition, replay)
         }
-        ContestKind::Custom(rule) => custom::decide_first_round(tally, rule, nation, replay),
+        ContestKind::Custom(rule) => custom::decide_first_round(tally, (rule, edition), nation, replay),
     }
 }
 

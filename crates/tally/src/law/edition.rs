@@ -22,6 +22,7 @@ pub struct Edition {
     in_force_from: Date,
     parameters: Vec<Parameter>,
     values: Values,
+    release: Option<Release>,
 }
 
 /// A parameter of an edition.
@@ -232,14 +233,28 @@ const FILES: [&str; 6] = [
 /// checks for it.
 static EDITIONS: LazyLock<Result<Vec<Edition>, DataError>> = LazyLock::new(|| parse_editions(&FILES));
 
-/// The editions as releases up to 0.6 had them, without [`Edition::CONSTITUENCY_TIE`].
+/// An earlier release of Saylau that applied the law differently. Its stored results are verified as it decided them.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Release {
+    /// Releases up to 0.6, which also left a tie in a Majilis constituency to a lot or a ruling.
+    V0_6,
+    /// Release 0.7, which took the shares of lists of the ballots even if each voter had several votes.
+    V0_7,
+}
+
+/// The editions as each [`Release`] had them.
 static FORMER_EDITIONS: LazyLock<Vec<Edition>> = LazyLock::new(|| {
-    let mut editions = Edition::all().to_vec();
-    for edition in &mut editions {
-        edition.parameters.retain(|parameter| parameter.key != Edition::CONSTITUENCY_TIE);
-        edition.values.constituency_repeat_voting = None;
-    }
-    editions
+    let as_released = |release| {
+        Edition::all().iter().cloned().map(move |mut edition| {
+            edition.release = Some(release);
+            if release == Release::V0_6 {
+                edition.parameters.retain(|parameter| parameter.key != Edition::CONSTITUENCY_TIE);
+                edition.values.constituency_repeat_voting = None;
+            }
+            edition
+        })
+    };
+    [Release::V0_6, Release::V0_7].into_iter().flat_map(as_released).collect()
 });
 
 impl Edition {
@@ -257,11 +272,15 @@ impl Edition {
         named.or_else(|| Self::on(name.parse().ok()?))
     }
 
-    /// Returns the named edition as releases up to 0.6 applied it: a lot or a ruling settles a tie in a Majilis
-    /// constituency. Their stored results are verified against it.
-    pub fn former(name: &str) -> Option<&'static Self> {
+    /// Returns the named edition as an earlier release applied it.
+    pub fn former(name: &str, release: Release) -> Option<&'static Self> {
         let current = Self::named(name)?;
-        FORMER_EDITIONS.iter().find(|edition| edition.name == current.name)
+        FORMER_EDITIONS.iter().find(|edition| edition.name == current.name && edition.release == Some(release))
+    }
+
+    /// Returns the earlier release whose reading of the law this is, if any.
+    pub fn release(&self) -> Option<Release> {
+        self.release
     }
 
     /// Returns all editions, oldest first.
@@ -478,7 +497,7 @@ fn parse_editions(files: &[&str]) -> Result<Vec<Edition>, DataError> {
         let name = if editions.iter().any(|edition| edition.name == year) { day.to_string() } else { year };
         let parameters = parameters_in_force(&histories, day);
         let values = Values::from_parameters(&parameters, day)?;
-        editions.push(Edition { name, in_force_from: day, parameters, values });
+        editions.push(Edition { name, in_force_from: day, parameters, values, release: None });
     }
     Ok(editions)
 }

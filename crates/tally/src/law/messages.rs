@@ -15,6 +15,7 @@ pub const STEPS: &[(&str, &[&str])] = &[
     ("quorum-by-reading", &["reading", "took_part", "entitled"]),
     // The base of the percentages. `base` is a number of ballots.
     ("base-valid", &["base"]),
+    ("base-votes", &["base"]),
     ("base-ballots", &["base"]),
     ("base-ballots-summed", &["base", "votes", "invalid", "not_counted"]),
     // Votes for unnamed lists or candidates.

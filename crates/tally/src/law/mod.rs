@@ -47,7 +47,7 @@ pub use decide::validate_kind;
 pub use decide::{Case, ContestResult, decide, decide_election};
 pub use edition::{
     ConstituencyRule, DataError, Edition, Evidence, Known, LaidDownIn, MaslikhatLists, MaslikhatSeats, Parameter,
-    Provision, SecondRoundTie, SenateQuorum, SingleList,
+    Provision, Release, SecondRoundTie, SenateQuorum, SingleList,
 };
 pub use effect::{ChangedOutcome, Effect, effect};
 pub use effect::{former_effect, standing_decisions};

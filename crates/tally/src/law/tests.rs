@@ -129,7 +129,7 @@ fn decide_vector(rule: &Value, tally: &ConstituencyCount) -> Determination {
         }
         "most" => custom::decide_first_round(
             tally,
-            &CustomRule::Plurality { seats: rule["seats"].as_u64().unwrap() },
+            (&CustomRule::Plurality { seats: rule["seats"].as_u64().unwrap() }, &Edition::all()[0]),
             None,
             &mut replay,
         )
@@ -138,7 +138,10 @@ fn decide_vector(rule: &Value, tally: &ConstituencyCount) -> Determination {
             let quorum = rule["entitled"].as_u64().map(|_| Threshold::MAJORITY);
             custom::decide_first_round(
                 tally,
-                &CustomRule::Question { quorum, bar: parse_threshold(rule).unwrap(), base: base_kind },
+                (
+                    &CustomRule::Question { quorum, bar: parse_threshold(rule).unwrap(), base: base_kind },
+                    &Edition::all()[0],
+                ),
                 None,
                 &mut replay,
             )

@@ -17,8 +17,11 @@ use super::numbers::NumberFilter;
 use super::places::PlaceIndex;
 use super::ranking::{Rankings, ranking};
 use super::skip::SkipRules;
+use super::totals::are_totals;
+use crate::Options;
 use crate::cvr::ballot::{Answer, Ballot, BallotSink, CachedRow, Choice, Contest, Needs, folded};
 use crate::cvr::describe::WRITE_IN;
+use crate::cvr::total_rows;
 use crate::cvr::words::is_masked;
 use crate::grouped::Digests;
 use crate::inputs::Inputs;
@@ -36,7 +39,7 @@ use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::form::{Form, Keep};
 use saylau_sources::nearest::did_you_mean;
 use saylau_sources::reason::Reason;
-use saylau_sources::sheet::{RowPlace, Sheet, text};
+use saylau_sources::sheet::{Row, RowPlace, Sheet, text};
 
 /// The maximum number of contest names listed in a note or an error.
 const MAX_LISTED_CONTESTS: usize = 20;
@@ -62,6 +65,9 @@ pub(super) struct CvrCounter<'a> {
     rejected: Vec<RejectedBallot>,
     digests: Digests,
     scanner: Scanner,
+    drops_by_label: bool,
+    /// Whether to count the ballots behind the weights, for the limit on small stations.
+    is_weighted: bool,
     readings: Vec<SourceRows>,
     /// The names of all contests of the file.
     found: Vec<String>,
@@ -108,7 +114,7 @@ impl<'a> CvrCounter<'a> {
         inputs: &'a Inputs,
         usages: &[usize],
         numbers: NumberFilter<'a>,
-        (digests, scanner): (Digests, Scanner),
+        (digests, options): (Digests, &Options),
     ) -> Result<Self, Error> {
         let Layout::Cvr { contests, choices, ballot, .. } = &source.layout else {
             return Err(Error::internal("expected a source with the CVR layout"));
@@ -135,7 +141,10 @@ impl<'a> CvrCounter<'a> {
             contests: Vec::new(),
             numbers,
             digests,
-            scanner,
+            scanner: options.scanner,
+            drops_by_label: options.as_release_0_7,
+            is_weighted: !options.as_release_0_7
+                && source.ballots.form.as_ref().is_some_and(|form| form.weight.is_some()),
             entered: Vec::new(),
             cache: BallotCache::default(),
             tallies: Vec::new(),
@@ -495,6 +504,7 @@ impl BallotSink for CvrCounter<'_> {
             match self.interpret_answer(contests, answer, ballot) {
                 Ok((tally, mark)) => {
                     self.tallies[tally].add(&mark, ballot.times);
+                    self.tallies[tally].weighted += u64::from(self.is_weighted && ballot.times > 0);
                     self.entered.push((tally, mark));
                 }
                 Err(reason) => {
@@ -506,6 +516,24 @@ impl BallotSink for CvrCounter<'_> {
         *self.readings[ballot.file].rows_counted.get_or_insert(0) += u64::from(is_fully_counted);
         self.cache.last = (is_fully_counted && is_distinguishable).then_some(origin);
         self.record_keys(ballot, number.map(|(_, number)| number), is_fully_counted)
+    }
+
+    fn total(&mut self, row: &Row) {
+        self.cache.last = None;
+        let (Some(columns), [reading, ..]) = (&self.columns, &mut self.readings[..]) else { return };
+        if columns.skip.should_skip(row, &mut reading.skipped) {
+            return;
+        }
+        let weight = self.source.ballots.form.as_ref().and_then(|form| form.weight);
+        if !are_totals(&total_rows::figures(row), weight, (reading, &self.tallies), self.scope) {
+            reading.selected.get_or_insert_default().add(true, 1);
+            reading.rows += 1;
+            self.reject(&Ballot::in_table(row, 0, Ok(&[])), None, Reason::new(Code::TotalOrBallot));
+        }
+    }
+
+    fn drops_by_label(&self) -> bool {
+        self.drops_by_label
     }
 
     fn needs(&self) -> Option<Needs> {
@@ -556,6 +584,7 @@ impl BallotSink for CvrCounter<'_> {
                 return Err(Error::internal("cached ballot has no tally"));
             };
             self.tallies[tally].add(&vote.mark, weight);
+            self.tallies[tally].weighted += u64::from(self.is_weighted && weight > 0);
             matched.warnings.add(vote.warnings, 1);
             if let Some(ranking_ref) = vote.ranking_ref {
                 self.rankings.increment(ranking_ref, weight);
@@ -579,6 +608,9 @@ impl BallotSink for CvrCounter<'_> {
         if is_counted {
             reading.rows += rows;
             *reading.rows_counted.get_or_insert(0) += rows;
+            for (tally, _) in self.entered.iter().filter(|_| self.is_weighted) {
+                self.tallies[*tally].weighted += rows;
+            }
             for vote in &self.cache.last_votes {
                 self.contests[vote.in_file].iter_mut().for_each(|matched| matched.warnings.add(vote.warnings, rows));
             }

@@ -42,8 +42,7 @@ pub(super) fn count(
             let (content, read_as) = ([&file.head.content[..], &rows].concat(), file.head.read_as.clone());
             let table = Bytes { path: file.head.path.clone(), content, read_as, ..Bytes::default() };
             let numbers = NumberFilter::new(NumberRetention::Distinct, 0);
-            let mut counter =
-                CvrCounter::new(scope, settings, inputs, &[usage], numbers, (grouped.digests, options.scanner))?;
+            let mut counter = CvrCounter::new(scope, settings, inputs, &[usage], numbers, (grouped.digests, options))?;
             if !read_groups(&table, (&file.grouping, &groups), form, &mut counter)? {
                 return Ok(None);
             }

@@ -8,6 +8,7 @@ mod numbers;
 mod places;
 mod ranking;
 mod skip;
+mod totals;
 
 use rayon::prelude::*;
 use saylau_i18n::message::msg;
@@ -97,7 +98,7 @@ fn count_source(
             inputs,
             &set_usages,
             NumberFilter::new(retention, series),
-            (digests, options.scanner),
+            (digests, options),
         )?;
         let wanted = &inputs.file(set_usages[0]).opening;
         let Some((system, read)) =
