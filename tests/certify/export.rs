@@ -100,3 +100,56 @@ fn weights_of_stored_result_are_not_exported_as_ballots() {
     assert_eq!(district_votes(&report), json!([[[null, 1200.5]], [[null, 0.25]]]));
     assert!(!report.to_string().contains("BallotsCast"));
 }
+
+#[test]
+fn export_ends_on_the_day_of_repeat_voting() {
+    let dir = Workdir::new();
+    dir.save("a.csv", "station,Ash,Elm,invalid\n1,300,200,5\n2,250,230,5\n");
+    dir.save("again.csv", "station,Ash,Elm,invalid\n2,240,235,5\n");
+    dir.stdout("certify a.csv --kind president --date 2005-12-04 --out first");
+    let act = "--reason Opened --decided-by Court --decided-on 2005-12-08";
+    dir.stdout(&format!("certify first-election --annul station=2 {act} --provisional --out annulled"));
+    dir.stdout("certify first-election --repeat-voting again.csv --repeat-date 2006-01-15 --out out");
+    assert_eq!(export(&dir)["Election"][0]["EndDate"], "2006-01-15");
+}
+
+#[test]
+fn part_is_not_exported_as_the_country() {
+    let dir = Workdir::new();
+    dir.save("a.csv", "station,Ash,Elm,invalid\n1,300,200,5\n2,250,230,5\n");
+    dir.stdout("certify a.csv --kind president --date 2005-12-04 --part Akmola --out out");
+    let report = export(&dir);
+    let (units, scope) = (report["GpUnit"].as_array().unwrap(), &report["Election"][0]["ElectionScopeId"]);
+    assert!(report["Status"] == "unofficial-partial" && units.iter().all(|unit| unit["Type"] != "country"));
+    let scope = units.iter().find(|unit| unit["@id"] == *scope).unwrap();
+    assert_eq!(scope["Name"]["Text"][0]["Content"], "Akmola");
+}
+
+#[test]
+fn lists_of_a_maslikhat_are_exported_as_parties() {
+    for options in ["", "--provisional"] {
+        let dir = Workdir::new();
+        dir.save("a.csv", "party,votes\nRiver,570\nHill,361\nMarsh,69\n");
+        dir.stdout(&format!("certify a.csv --kind maslikhat --seats 20 --date 2021-01-10 {options} --out out"));
+        let report = export(&dir);
+        assert_eq!(report["Election"][0]["Contest"][0]["@type"], "ElectionResults.PartyContest");
+        assert_eq!(report["Party"].as_array().unwrap().len(), 3);
+    }
+}
+
+#[test]
+fn candidates_are_exported_with_their_parties_and_withdrawals() {
+    let dir = Workdir::new();
+    dir.save("a.csv", "candidate,votes\nAsh,60\nElm,36\nOak,4\n");
+    dir.save("paper.csv", "name,party,status\nAsh,River,\nElm,Hill,\nOak,Marsh,withdrawn\n");
+    dir.stdout("certify a.csv --kind president --date 2005-12-04 --candidates paper.csv --out out");
+    let report = export(&dir);
+    let party = |id: &Value| report["Party"].as_array().unwrap().iter().find(|party| party["@id"] == *id).unwrap();
+    let candidates = report["Election"][0]["Candidate"].as_array().unwrap().iter().map(|candidate| {
+        json!([party(&candidate["PartyId"])["Name"]["Text"][0]["Content"], candidate["PostElectionStatus"]])
+    });
+    assert_eq!(
+        candidates.collect::<Value>(),
+        json!([["River", "winner"], ["Hill", "defeated"], ["Marsh", "withdrawn"]])
+    );
+}

@@ -126,11 +126,13 @@ fn released_results_audits_and_proofs_verify() {
 }
 
 /// The right outcome of the result in `0.7.0/faulty-CODE`, for the code of each fault.
-const RIGHT_OUTCOMES: [(&str, &str); 2] = [
+const RIGHT_OUTCOMES: [(&str, &str); 3] = [
     // Elm has the votes of sumaya@, summer@ and cy@, and Ash has two.
     ("ballots-taken-for-totals", "@headline-elected(option=Elm)"),
     // Marsh has 270 of 9,120 votes and misses 5 %. Sainte-Laguë gives Hill, with 4,050 against 4,800, 14 of 30 seats.
     ("list-share-of-ballots", "Hill\u{a0}— 14"),
+    // 0.7 × 4,900 × 145 / 84,900 is 5.86.
+    ("one-list-quota", "@headline-seats(option=River, seats=140)"),
 ];
 
 #[test]

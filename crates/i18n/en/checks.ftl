@@ -79,3 +79,4 @@ fault-right-outcome = The right outcome:
 fault-remedy = Certify the election folder again with this release.
 fault-ballots-taken-for-totals = Ballots were taken for rows of totals and not counted, because they began with letters such as “sum” or “total”.
 fault-list-share-of-ballots = The votes of each list were divided by the number of ballots, although each voter had several votes.
+fault-one-list-quota = Only one list met the threshold, and the quota was made from its votes alone. The law adds those of the next list.

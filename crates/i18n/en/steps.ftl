@@ -149,6 +149,7 @@ step-next-list-admitted = Only one list cleared the threshold, so the next by vo
         [one] vote
        *[other] votes
     }.
+step-next-list-in-quota = The votes of { $list } count towards the quota too.
 step-next-list-tied = Only one list cleared the threshold, and { $options } are tied behind it, with { $votes } { $votes-plural ->
         [one] vote
        *[other] votes
@@ -298,10 +299,6 @@ step-write-ins-led = Write-ins were among the leaders on first preferences, with
         [one] vote
        *[other] votes
     }. They are counted together and cannot win: check whether one of them could have.
-step-reduced-quota-reading = { $list } gets { $seats } { $seats-plural ->
-        [one] seat
-       *[other] seats
-    } by the quota of the list over the threshold alone. With the votes of both lists in the quota it would get { $otherwise }; the law does not say which.
 step-against-all-leads = More votes were cast against all, { $votes }, than for the leading candidate, { $option }, with { $option_votes }.
 step-base-depends = The numbers of ballots do not add up, and the outcome depends on it. With { $base } { $base-plural ->
         [one] ballot
@@ -311,7 +308,6 @@ step-sitting-not-checked = The number of electors present is not reported, so th
 step-quorums-conflict = The two laws ask for different quorums, and the outcome depends on it: { $took_part } took part, of { $present } present and { $entitled } entitled.
 step-entitled-differs = The number of those entitled is given both as { $entitled } and as { $on_list }. The first has been used.
 step-against-all-unforeseen = The ballot paper has an “against all” line, which this version of the law does not provide for.
-step-reduced-seats-rounded = { $list }: { $product } is not a whole number, and the law does not say how to round it; it is rounded down to { $seats }.
 step-seats-left-empty = There are fewer candidates than seats, so only { $elected } of { $seats } { $seats-plural ->
         [one] seat
        *[other] seats

@@ -3,6 +3,7 @@
 use crate::polls::{Poll, edition, keys, poll, seats, unresolved};
 use saylau_tally::count::Account::{InBoxes, Invalid};
 use saylau_tally::election::ContestKind::{Custom, MajilisList};
+use saylau_tally::election::{ContestKind, FilledBy};
 use saylau_tally::law::SingleList;
 use saylau_tally::outcome::{Outcome, QuestionKind, Value};
 use saylau_tally::rules::{Base, CustomRule, Method};
@@ -58,15 +59,15 @@ fn sole_list_takes_all_until_2009() {
 fn runner_up_gets_reduced_share_from_2009() {
     let factor = Ratio::new(7, 10).unwrap();
     assert_eq!(edition("2009").single_list().value, SingleList::NextList { factor, least: 2 });
-    // The quota is 890/98; 60 votes are 6.606 quotas, times 0.7 is 4.62.
+    // The quota is 950/98; 60 votes are 6.189 quotas, times 0.7 is 4.33.
     let votes = lists(&[("a", 890), ("b", 60), ("c", 50)]);
     let determination = votes.decide("2009").unwrap();
     assert_eq!(seats(&determination.outcome), (vec![("a", 94), ("b", 4)], 0));
     let reduced = determination.steps.iter().find(|step| step.key == "reduced-seats").unwrap();
-    assert_eq!(reduced.values["product"], Value::Fraction(2_058, 445));
-    assert_eq!(keys(&determination.flags), ["reduced-seats-rounded"]);
+    assert_eq!(reduced.values["product"], Value::Fraction(2_058, 475));
+    assert_eq!(keys(&determination.flags), [""; 0]);
     // A claim of exactly two seats already meets the minimum: 98 x 30 / 1029 x 0.7 is 2.
-    let two = lists(&[("a", 1_029), ("b", 30)]).decide("2009").unwrap();
+    let two = lists(&[("a", 999), ("b", 30)]).decide("2009").unwrap();
     assert_eq!(seats(&two.outcome), (vec![("a", 96), ("b", 2)], 0));
     assert!(keys(&two.steps).contains(&"reduced-seats") && two.flags.is_empty());
     // A claim of less than two seats is raised to two.
@@ -75,12 +76,40 @@ fn runner_up_gets_reduced_share_from_2009() {
     assert!(keys(&small.steps).contains(&"reduced-seats-least") && small.flags.is_empty());
 }
 
+/// Gives the runner-up one seat at a time, for as long as seven tenths of its votes cover one more quota.
+fn runner_up_seats([first, next]: [u64; 2], all: u64, least: u64) -> u64 {
+    let is_covered = |seats: &u64| 10 * seats * (first + next) <= 7 * next * all;
+    (1..=all).take_while(is_covered).last().unwrap_or(0).max(least)
+}
+
+#[test]
+fn one_list_rule_matches_a_seat_by_seat_count() {
+    let majilis = [("2009", 98), ("2022", 69), ("2026", 145)].map(|(law, all)| (MajilisList, law, all, 2));
+    let maslikhat = ContestKind::Maslikhat { level: None, by: Some(FilledBy::Lists) };
+    let maslikhats = (3..=50).map(|all| (maslikhat.clone(), "2021", all, 1));
+    let names: Vec<String> = (0..100).map(|number| format!("small-{number}")).collect();
+    for (kind, law, all, least) in majilis.into_iter().chain(maslikhats) {
+        for (first, next) in
+            (2_000..=9_500).step_by(750).flat_map(|first| (109..500).step_by(39).map(move |next| (first, next)))
+        {
+            // Lists that are smaller than the runner-up have the rest of 10,000 votes.
+            let rest = 10_000 - first - next;
+            let small =
+                names.iter().zip(0..).map(|(name, index)| (name.as_str(), rest / 100 + u64::from(index < rest % 100)));
+            let votes: Vec<_> = [("a", first), ("b", next)].into_iter().chain(small).collect();
+            let outcome = poll(kind.clone(), &votes).seats(all).outcome(law);
+            let expected = runner_up_seats([first, next], all, least);
+            assert_eq!(seats(&outcome), (vec![("a", all - expected), ("b", expected)], 0), "{law}: {first}, {next}");
+        }
+    }
+}
+
 #[test]
 fn tied_runner_up_needs_decision() {
     let tied = lists(&[("a", 900), ("b", 50), ("c", 50)]);
     assert_eq!(tied.outcome("2009"), unresolved(QuestionKind::Admission, &["b", "c"], 1));
     let decided = tied.with_decision(QuestionKind::Admission, &["b", "c"], &["c"]);
-    assert_eq!(seats(&decided.outcome("2009")), (vec![("a", 95), ("c", 3)], 0), "98 x 50 / 900 x 0.7 is 3.81");
+    assert_eq!(seats(&decided.outcome("2009")), (vec![("a", 95), ("c", 3)], 0), "98 x 50 / 950 x 0.7 is 3.61");
 }
 
 #[test]

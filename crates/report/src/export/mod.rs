@@ -146,6 +146,8 @@ impl Source<'_> {
     /// Returns the status of the result in the vocabulary of the Common Data Format.
     fn status(&self) -> &'static str {
         match self.state {
+            // A part has only some of the election's stations, whoever signed it.
+            _ if self.record.election.part.is_some() => "unofficial-partial",
             State::Certified { .. } => "certified",
             State::Counting(_) => "unofficial-partial",
             State::Open if self.record.findings.rows_set_aside > 0 => "unofficial-partial",

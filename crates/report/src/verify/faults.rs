@@ -21,17 +21,20 @@ pub enum Fault {
     BallotsTakenForTotals,
     /// With several votes each, a list's votes were divided by the number of ballots.
     ListShareOfBallots,
+    /// If only one list met the threshold, the quota lacked the votes of the runner-up.
+    OneListQuota,
 }
 
 impl Fault {
     /// All faults.
-    pub const ALL: [Self; 2] = [Self::BallotsTakenForTotals, Self::ListShareOfBallots];
+    pub const ALL: [Self; 3] = [Self::BallotsTakenForTotals, Self::ListShareOfBallots, Self::OneListQuota];
 
     /// Returns the name of the fault in JSON and in the changelog.
     pub fn code(self) -> &'static str {
         match self {
             Self::BallotsTakenForTotals => "ballots-taken-for-totals",
             Self::ListShareOfBallots => "list-share-of-ballots",
+            Self::OneListQuota => "one-list-quota",
         }
     }
 
@@ -40,13 +43,15 @@ impl Fault {
         match self {
             Self::BallotsTakenForTotals => msg!("fault-ballots-taken-for-totals"),
             Self::ListShareOfBallots => msg!("fault-list-share-of-ballots"),
+            Self::OneListQuota => msg!("fault-one-list-quota"),
         }
     }
 
-    /// Returns `true` if the fault can explain a wrong outcome in `contest`.
-    fn explains(self, contest: &Contest, _stored: &Determination) -> bool {
+    /// Returns `true` if the fault can explain the wrong determination `stored` of `contest`.
+    fn explains(self, contest: &Contest, stored: &Determination) -> bool {
         match self {
             Self::BallotsTakenForTotals => false,
+            Self::OneListQuota => stored.steps.iter().any(|step| step.key == "next-list-admitted"),
             Self::ListShareOfBallots => {
                 matches!(contest.kind, ContestKind::Custom(CustomRule::PartyList { .. })) && contest.votes_each > 1
             }

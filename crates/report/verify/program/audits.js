@@ -67,9 +67,10 @@ function seatsHeld({ contest, place, outcome, steps, parameters, step, at, weigh
     const [only] = admitted, { factor, seats } = step("reduced-seats", "reduced-seats-least").values, next = at(step("next-list-admitted").values.list.option);
     const [above, below] = factor.fraction.map(BigInt), given = number(seats), left = number(rest.values.seats), claim = (given + left) * above;
     found.push(...contenders.filter(other => other !== only && other !== next).map(other => weigh([[next, 1n], [other, -1n]])));
-    if (left > 0n) found.push(weigh([[only, (given + 1n) * below], [next, -claim]]));
+    const ofNext = seats_ => (step("next-list-in-quota") ? seats_ * below : 0n) - claim;
+    if (left > 0n) found.push(weigh([[only, (given + 1n) * below], [next, ofNext(given + 1n)]]));
     const fewest = BigInt(parameters.get(`${contest.kind.maslikhat ? "maslikhat-" : ""}single-list-least-seats`).value);
-    if (given > fewest) found.push(weigh([[only, -given * below], [next, claim]], 0n, 1n));
+    if (given > fewest) found.push(weigh([[only, -given * below], [next, -ofNext(given)]], 0n, 1n));
     return found;
   }
   found.push(weigh(together(1n)));

@@ -488,18 +488,22 @@ function nextList(c, only, rule) {
 }
 
 function besideTheNextList(c, only, next, rule, won) {
-  c.step(rule.citation, "quota", { quota: value.fraction(only.votes, rule.seats), seats: value.number(rule.seats), votes: value.number(only.votes) });
+  // Art. 97-1(2) and 111-1(2): the votes for the two parties make the quota. Releases up to 0.7 took those of the first alone.
+  const inQuota = c.isFormer ? only.votes : only.votes + next.votes;
+  if (!c.isFormer) c.step(rule.citation, "next-list-in-quota", { list: value.option(next) });
+  c.step(rule.citation, "quota", { quota: value.fraction(inQuota, rule.seats), seats: value.number(rule.seats), votes: value.number(inQuota) });
   const { factor: [n, d], least } = rule.nextList;
-  const [top_, bottom] = reduced(next.votes * rule.seats * n, only.votes * d);
+  const [top_, bottom] = reduced(next.votes * rule.seats * n, inQuota * d);
   const whole = top_ / bottom;
   const product = value.fraction(top_, bottom);
   const seats = whole < least ? least : whole;
   c.step(rule.citation, whole < least ? "reduced-seats-least" : "reduced-seats",
     { factor: value.fraction(n, d), list: value.option(next), product, seats: value.number(seats), votes: value.number(next.votes) });
-  if (whole >= least && top_ % bottom !== 0n) c.flag(rule.citation, "reduced-seats-rounded", { list: value.option(next), product, seats: value.number(seats) });
-  // The text does not say whose votes make the quota once there are two lists.
-  const other = (next.votes * rule.seats * n) / ((only.votes + next.votes) * d), otherwise = other < least ? least : other;
-  if (otherwise !== seats) c.flag(rule.citation, "reduced-quota-reading", { list: value.option(next), otherwise: value.number(otherwise), seats: value.number(seats) });
+  if (c.isFormer) {
+    if (whole >= least && top_ % bottom !== 0n) c.flag(rule.citation, "reduced-seats-rounded", { list: value.option(next), product, seats: value.number(seats) });
+    const other = (next.votes * rule.seats * n) / ((only.votes + next.votes) * d), otherwise = other < least ? least : other;
+    if (otherwise !== seats) c.flag(rule.citation, "reduced-quota-reading", { list: value.option(next), otherwise: value.number(otherwise), seats: value.number(seats) });
+  }
   c.step(rule.citation, "rest-of-seats", { list: value.option(only), seats: value.number(rule.seats - seats) });
   won.set(next.id, seats);
   won.set(only.id, rule.seats - seats);

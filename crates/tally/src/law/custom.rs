@@ -116,6 +116,7 @@ fn apply_rule(
                 threshold: threshold.map(Provision::custom),
                 method: *method,
                 single: Provision::custom(SingleList::AllSeats),
+                has_runner_up_in_quota: true,
                 by_registration: false,
                 citation: Citation::custom(),
             };

@@ -379,12 +379,14 @@ impl<'a> ComparisonBuilder<'a> {
             contenders.map(|other| self.lead_comparison(&step.citation, next, other)).collect::<Option<Vec<_>>>()?;
         let claim = seats.checked_mul(numerator)?;
         let leader_weight = |number: u64| i128::from(number).checked_mul(denominator);
+        let is_in_quota = self.step("next-list-in-quota").is_some();
+        let next_weight = |number: u64| leader_weight(if is_in_quota { number } else { 0 })?.checked_sub(claim);
         if *leader_seats > 0 {
-            let parts = [(*leader, leader_weight(next_seats + 1)?), (next, -claim)];
+            let parts = [(*leader, leader_weight(next_seats + 1)?), (next, next_weight(next_seats + 1)?)];
             comparisons.push(self.weighted(self.seat_change(*leader, next), &reduced.citation, &parts, 0, false)?);
         }
         if *next_seats > min_seats {
-            let parts = [(*leader, -leader_weight(*next_seats)?), (next, claim)];
+            let parts = [(*leader, -leader_weight(*next_seats)?), (next, -next_weight(*next_seats)?)];
             comparisons.push(self.weighted(self.seat_change(next, *leader), &reduced.citation, &parts, 0, true)?);
         }
         Some(comparisons)

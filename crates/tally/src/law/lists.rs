@@ -26,6 +26,8 @@ pub(super) struct ListRule {
     pub(super) method: Method,
     /// The rule that applies if only one list meets the threshold.
     pub(super) single: Provision<SingleList>,
+    /// Whether the runner-up's votes are part of the quota, as the law says. Releases up to 0.7 left them out.
+    pub(super) has_runner_up_in_quota: bool,
     /// Whether the order of registration breaks ties between equal remainders.
     pub(super) by_registration: bool,
     /// The provision that defines the distribution.
@@ -306,7 +308,8 @@ impl ListRule {
     }
 
     /// Gives the runner-up its votes divided by the quota and multiplied by `factor`, but at least `least` seats, and
-    /// gives the rest to the only list that met the threshold. The quota is that list's votes divided by the seats.
+    /// gives the rest to the only list that met the threshold. The quota is the votes of both divided by the seats
+    /// (Law on Elections, Art. 97-1(2) to (4) and 111-1(2) to (4)).
     fn allocate_reduced_share(
         &self,
         tally: &ConstituencyCount,
@@ -318,33 +321,27 @@ impl ListRule {
         let (votes, total) = (tally.votes_for(next), self.seats.value);
         let list_step = |key| self.single.at.step(key).with("list", tally.id(next));
         trace.add_step(list_step("next-list-admitted").with("votes", votes));
-        self.record_quota(tally.votes_for(only), trace);
+        let mut in_quota = tally.votes_for(only);
+        if self.has_runner_up_in_quota {
+            trace.add_step(list_step("next-list-in-quota"));
+            in_quota = in_quota.checked_add(votes).ok_or_else(|| tally.overflow_error())?;
+        }
+        self.record_quota(in_quota, trace);
         let product = u128::from(votes)
             .checked_mul(u128::from(total))
             .and_then(|product| product.checked_mul(u128::from(factor.numerator())))
             .ok_or_else(|| tally.overflow_error())?;
-        let divide_by = |quota: u128| lowest_terms(product, quota * u128::from(factor.denominator()));
-        let only_votes = u128::from(tally.votes_for(only));
-        let (numerator, denominator) = divide_by(only_votes).ok_or_else(|| tally.overflow_error())?;
-        let clamp_seats = |(numerator, denominator): (u64, u64)| (numerator / denominator).max(least).min(total);
-        let seats = clamp_seats((numerator, denominator));
-        let product = Value::Fraction(numerator, denominator);
+        let divisor = u128::from(in_quota) * u128::from(factor.denominator());
+        let (numerator, denominator) = lowest_terms(product, divisor).ok_or_else(|| tally.overflow_error())?;
+        let seats = (numerator / denominator).max(least).min(total);
         let key = if numerator / denominator < least { "reduced-seats-least" } else { "reduced-seats" };
         trace.add_step(
             list_step(key)
                 .with("votes", votes)
                 .with("factor", Value::Fraction(factor.numerator(), factor.denominator()))
-                .with("product", product.clone())
+                .with("product", Value::Fraction(numerator, denominator))
                 .with("seats", seats),
         );
-        if numerator % denominator != 0 && numerator / denominator >= least {
-            trace.add_flag(list_step("reduced-seats-rounded").with("product", product).with("seats", seats));
-        }
-        // The law does not specify whose votes form the quota once there are two lists.
-        let alternative = clamp_seats(divide_by(only_votes + u128::from(votes)).ok_or_else(|| tally.overflow_error())?);
-        if alternative != seats {
-            trace.add_flag(list_step("reduced-quota-reading").with("seats", seats).with("otherwise", alternative));
-        }
         let rest = total - seats;
         let step = self.citation.step("rest-of-seats").with("list", tally.id(only));
         trace.add_step(step.with("seats", rest));

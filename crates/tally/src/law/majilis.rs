@@ -37,6 +37,7 @@ pub(super) fn decide_lists(
         threshold: Some(edition.list_bar().clone()),
         method: Method::LargestRemainders,
         single: edition.single_list().clone(),
+        has_runner_up_in_quota: edition.release().is_none(),
         by_registration: true,
         citation: DISTRIBUTION,
     };

@@ -48,6 +48,12 @@ pub(super) fn list_rules<'a>(contest: &Contest, edition: &'a Edition) -> Option<
     edition.maslikhat_lists().filter(|_| allows_lists && uses_lists(contest))
 }
 
+/// Returns `true` if the options of `contest` are party lists under `edition`.
+pub fn has_lists(contest: &Contest, edition: &Edition) -> bool {
+    let is_maslikhat = matches!(contest.kind, ContestKind::Maslikhat { .. });
+    contest.is_of_lists() || (is_maslikhat && list_rules(contest, edition).is_some())
+}
+
 /// Decides one administrative unit by lists, or one constituency (Art. 9(2), since November 2022 Art. 9(3)).
 pub(super) fn decide_first_round(
     tally: &ConstituencyCount,
@@ -97,6 +103,7 @@ fn decide_lists(
         threshold: Some(lists.bar.clone()),
         method: Method::LargestRemainders,
         single: lists.single.clone(),
+        has_runner_up_in_quota: edition.release().is_none(),
         by_registration: true,
         citation: DISTRIBUTION,
     };

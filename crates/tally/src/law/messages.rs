@@ -96,6 +96,7 @@ pub const STEPS: &[(&str, &[&str])] = &[
     ("one-list-takes-all", &["list", "seats"]),
     // Only one list met the threshold, and the runner-up is also admitted.
     ("next-list-admitted", &["list", "votes"]),
+    ("next-list-in-quota", &["list"]),
     ("next-list-tied", &["options", "votes"]),
     ("no-next-list", &[]),
     // `quota` = `votes` / `seats`, where `votes` is the total of the lists that met the threshold.
@@ -171,7 +172,6 @@ pub const FLAGS: &[(&str, &[&str])] = &[
     // Unnamed candidates together have as many votes as a candidate who is elected or advances.
     ("others-lead", &["option", "votes"]),
     // If the quota included the votes of both lists, the runner-up would have `otherwise` seats.
-    ("reduced-quota-reading", &["list", "seats", "otherwise"]),
     // There are more votes against all than for the leading contender.
     ("against-all-leads", &["votes", "option", "option_votes"]),
     // The accounts do not add up, and using `other_base` instead of `base` would change the outcome. `outcome` and
@@ -191,7 +191,6 @@ pub const FLAGS: &[(&str, &[&str])] = &[
     ("against-all-unforeseen", &[]),
     // The runner-up's `product` is not an integer. It is rounded down, although the law's text on rounding is not
     // available.
-    ("reduced-seats-rounded", &["list", "product", "seats"]),
     // There are fewer contenders than seats.
     ("seats-left-empty", &["seats", "elected"]),
 ];

@@ -53,6 +53,8 @@ pub use effect::{ChangedOutcome, Effect, effect};
 pub use effect::{former_effect, standing_decisions};
 pub use error::Error;
 pub use margins::{Closeness, Margin, closeness};
+#[doc(hidden)]
+pub use maslikhat::has_lists;
 pub use ranked::keep_paths;
 pub use replay::open_questions;
 pub use seat_range::SeatRange;

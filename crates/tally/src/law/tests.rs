@@ -163,6 +163,7 @@ fn decide_vector(rule: &Value, tally: &ConstituencyCount) -> Determination {
                     factor: Ratio::new(next[0], next[1]).unwrap(),
                     least: next[2],
                 })),
+                has_runner_up_in_quota: true,
                 by_registration: !rule["order"].is_null(),
                 citation: if rule["order"].is_null() { citation.clone() } else { Citation::elections("97-1") },
             };

@@ -1,7 +1,7 @@
 //! Builds a NIST contest for each ballot paper, with its options and their votes in every unit.
 
 use saylau_tally::count::Account;
-use saylau_tally::election::{BallotOption, ContestKind, Role};
+use saylau_tally::election::{BallotOption, ContestKind, Election, Role};
 use saylau_tally::outcome::Outcome;
 use saylau_tally::rules::CustomRule;
 use saylau_tally::text::Language;
@@ -21,10 +21,24 @@ enum BallotKind {
     Question,
 }
 
+/// Returns the parties that candidates may belong to.
+pub(super) fn parties(election: &Election) -> Vec<Party<'_>> {
+    let parties = election.parties.iter().enumerate().map(|(index, party)| Party {
+        id: party_id(index),
+        name: InternationalizedText::from_name(&party.name, party.id.as_str()),
+        external_identifier: ExternalIdentifier::from_record_id(party.id.as_str()),
+    });
+    parties.collect()
+}
+
+fn party_id(index: usize) -> String {
+    format!("party-{}", index + 1)
+}
+
 /// Builds the contest for a ballot paper with sequence number `order`. Appends its options to `parties` or
 /// `candidates`.
 pub(super) fn build_contest<'a>(
-    paper: &'a Paper<'a>,
+    (election, paper): (&Election, &'a Paper<'a>),
     order: usize,
     units: &'a [Unit<'a>],
     parties: &mut Vec<Party<'a>>,
@@ -32,7 +46,7 @@ pub(super) fn build_contest<'a>(
 ) -> Contest<'a> {
     let Paper { contest, constituency, .. } = paper;
     let ballot_kind = match &contest.kind {
-        ContestKind::MajilisList | ContestKind::Custom(CustomRule::PartyList { .. }) => BallotKind::Lists,
+        _ if paper.has_lists => BallotKind::Lists,
         ContestKind::Referendum { .. } | ContestKind::Custom(CustomRule::Question { .. }) => BallotKind::Question,
         _ => BallotKind::Candidates,
     };
@@ -54,19 +68,26 @@ pub(super) fn build_contest<'a>(
         };
         let name = InternationalizedText::from_name(&option.name, option.id.as_str());
         let external_identifier = ExternalIdentifier::from_record_id(option.id.as_str());
+        let party = election.parties.iter().position(|party| Some(&party.id) == option.party.as_ref());
         match (ballot_kind, option.role) {
-            (BallotKind::Candidates, Role::Contender) => {
+            (BallotKind::Candidates, Role::Contender | Role::Withdrawn) => {
                 let id = format!("candidate-{}", id_suffix(paper, index));
                 selection.class = "ElectionResults.CandidateSelection";
                 selection.candidate_ids = Some([id.clone()]);
-                let post_election_status = post_election_status(paper.outcome, option);
-                candidates.push(Candidate { id, ballot_name: name, external_identifier, post_election_status });
+                candidates.push(Candidate {
+                    id,
+                    ballot_name: name,
+                    external_identifier,
+                    party_id: party.map(party_id),
+                    pre_election_status: (option.role == Role::Withdrawn).then_some("withdrawn"),
+                    post_election_status: post_election_status(paper.outcome, option),
+                });
             }
-            (BallotKind::Lists, Role::Contender) => {
-                let id = format!("party-{}", id_suffix(paper, index));
+            (BallotKind::Lists, Role::Contender | Role::Withdrawn) => {
+                let id = party.map_or_else(|| format!("party-{}", id_suffix(paper, index)), party_id);
                 selection.class = "ElectionResults.PartySelection";
                 selection.party_ids = Some([id.clone()]);
-                parties.push(Party { id, name, external_identifier });
+                parties.extend(party.is_none().then_some(Party { id, name, external_identifier }));
             }
             // "Against all" is neither a candidate nor a party.
             _ => {
@@ -151,6 +172,9 @@ fn vote_counts<'a>(paper: &Paper, index: usize, option: &BallotOption, units: &'
 
 /// Returns a candidate's post-election status, if it is decided.
 fn post_election_status(outcome: Option<&Outcome>, option: &BallotOption) -> Option<&'static str> {
+    if option.role == Role::Withdrawn {
+        return Some("withdrawn");
+    }
     let (chosen, status) = match outcome? {
         Outcome::Elected { elected } => (elected, "winner"),
         Outcome::Runoff { between } => (between, "advanced-to-runoff"),

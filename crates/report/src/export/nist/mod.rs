@@ -14,7 +14,7 @@ use jiff::civil::Date;
 use saylau_i18n::{key, tr};
 use saylau_tally::count::{Account, Count, StationCount};
 use saylau_tally::election::{Constituency, Contest, Round};
-use saylau_tally::law::ContestResult;
+use saylau_tally::law::{self, ContestResult};
 use saylau_tally::outcome::{Outcome, RankedRound};
 use saylau_tally::text::{Id, Language};
 
@@ -44,6 +44,8 @@ struct Paper<'a> {
     district: usize,
     /// The district total, the regional totals and the station rows.
     rows: Vec<Row<'a>>,
+    /// Whether the options are party lists.
+    has_lists: bool,
     /// The outcome, if it is final.
     outcome: Option<&'a Outcome>,
     /// The rounds of a ranked count, if the outcome is final.
@@ -66,10 +68,10 @@ pub(super) fn write(source: &Source) -> Result<Option<Vec<u8>>, Error> {
     let mut units = Units::new(election);
     let papers = collect_papers(source, &mut units);
     let units = units.list;
-    let (mut parties, mut candidates) = (Vec::new(), Vec::new());
+    let (mut parties, mut candidates) = (contests::parties(election), Vec::new());
     let contests = papers.iter().zip(1..);
     let contests = contests
-        .map(|(paper, order)| contests::build_contest(paper, order, &units, &mut parties, &mut candidates))
+        .map(|(paper, order)| contests::build_contest((election, paper), order, &units, &mut parties, &mut candidates))
         .collect();
     let is_runoff = election.contests.iter().all(|contest| contest.round != Round::First);
     let is_national = !record.is_all_custom();
@@ -108,13 +110,15 @@ pub(super) fn write(source: &Source) -> Result<Option<Vec<u8>>, Error> {
     Ok(Some(bytes))
 }
 
-/// Returns the last day of voting, or `None` if a runoff has no date.
+/// Returns the last day of voting or repeat voting, or `None` if a runoff has no date.
 fn last_day(record: &Record) -> Option<Date> {
     let needs_vote = |result: &&ContestResult| !result.determinations.iter().all(is_unopposed);
     let contests =
         record.results.iter().filter(needs_vote).filter_map(|result| record.election.contest(&result.contest));
     let mut runoffs = contests.filter(|contest| contest.first_round().is_some());
-    runoffs.try_fold(record.election.date, |last, runoff| Some(last.max(runoff_date(record, runoff)?)))
+    let annulments = record.election.contests.iter().flat_map(|contest| &contest.annulments);
+    let last = annulments.filter_map(|annulment| annulment.repeat_date).fold(record.election.date, Date::max);
+    runoffs.try_fold(last, |last, runoff| Some(last.max(runoff_date(record, runoff)?)))
 }
 
 fn country_name<'a>(source: &Source) -> InternationalizedText<'a> {
@@ -133,6 +137,7 @@ fn collect_papers<'a>(source: &'a Source, units: &mut Units<'a>) -> Vec<Paper<'a
         let sums = record.sums.iter().find(|sums| sums.contest == contest.id);
         let determinations = record.results.iter().find(|result| result.contest == contest.id);
         let determinations = determinations.map_or(&[][..], |result| &result.determinations);
+        let has_lists = record.edition.law().is_some_and(|law| law::has_lists(contest, law));
         let counted = source.counts.iter().find(|count| count.contest == contest.id);
         let mut stations: BTreeMap<&Id, Vec<&StationCount>> = BTreeMap::new();
         for station in counted.iter().flat_map(|count| &count.stations) {
@@ -157,6 +162,7 @@ fn collect_papers<'a>(source: &'a Source, units: &mut Units<'a>) -> Vec<Paper<'a
                 id: format!("contest-{number}-{part}"),
                 district,
                 rows,
+                has_lists,
                 outcome: determination.map(|determination| &determination.outcome),
                 rounds: determination.map_or(&[], |determination| &determination.rounds),
                 weight_decimals: source.weight_decimals(&contest.id),

@@ -86,6 +86,10 @@ pub(super) struct Candidate<'a> {
     pub(super) ballot_name: InternationalizedText<'a>,
     pub(super) external_identifier: [ExternalIdentifier<'a>; 1],
     #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) party_id: Option<String>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(super) pre_election_status: Option<&'static str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub(super) post_election_status: Option<&'static str>,
 }
 

@@ -11,7 +11,7 @@ use saylau_tally::text::{Id, Text};
 
 use saylau_record::secrecy::MergedRow;
 
-/// The index of the country unit, which always exists.
+/// The index of the unit of the country, or of the part, which always exists.
 pub(super) const COUNTRY: usize = 0;
 
 /// The identity of a unit. A station is shared between contests, but stations of the same name in different regions are
@@ -31,6 +31,8 @@ enum Key<'a> {
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Kind {
     Country,
+    /// The area of a lower commission, which takes the place of the country.
+    Part,
     Region,
     Constituency,
     Station,
@@ -62,7 +64,8 @@ impl<'a> Units<'a> {
     /// Creates the units for the country and for the election's regions.
     pub(super) fn new(election: &'a Election) -> Self {
         let mut units = Self { list: Vec::new(), indices: BTreeMap::new() };
-        units.get_or_insert(Key::Country, Kind::Country, None, "nation");
+        let kind = if election.part.is_some() { Kind::Part } else { Kind::Country };
+        units.get_or_insert(Key::Country, kind, election.part.as_ref(), "nation");
         for region in &election.regions {
             units.region(&region.id, Some(&region.name));
         }
@@ -132,6 +135,7 @@ impl Kind {
     fn name(self) -> &'static str {
         match self {
             Self::Country => "country",
+            Self::Part => "part",
             Self::Region => "region",
             Self::Constituency => "constituency",
             Self::Station => "station",
@@ -143,7 +147,7 @@ impl Kind {
     pub(super) fn nist_types(self) -> (&'static str, Option<&'static str>) {
         match self {
             Self::Country => ("country", None),
-            Self::Region | Self::Constituency => ("other", Some(self.name())),
+            Self::Part | Self::Region | Self::Constituency => ("other", Some(self.name())),
             Self::Station => ("precinct", None),
             Self::Merged => ("combined-precinct", None),
         }
