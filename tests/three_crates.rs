@@ -81,7 +81,11 @@ fn all_four_rules_agree_with_the_command() {
             1 => {
                 write(&first, &NAMES.into_iter().zip([9, 8, 3, 2]).chain([("invalid", 1)]).collect::<Vec<_>>(), layout);
                 let options = vec!["--kind=president", "--second-round", second_path, "--second-date=1999-10-24"];
-                (import(ContestKind::President).runoff("1999-10-24".parse().unwrap(), &second), options, sums.runoff())
+                // The law repeats the election after a tie.
+                let verdict = sums.runoff().map(|verdict| {
+                    if matches!(verdict, Verdict::Tie { .. }) { Verdict::NobodyElected } else { verdict }
+                });
+                (import(ContestKind::President).runoff("1999-10-24".parse().unwrap(), &second), options, verdict)
             }
             2 => {
                 let seats =
@@ -101,7 +105,7 @@ fn all_four_rules_agree_with_the_command() {
         assert!(outcome.votes.iter().map(|(name, votes)| (name.as_str(), *votes)).eq(votes), "round {round}");
         kinds.insert(std::mem::discriminant(&outcome.verdict));
     }
-    assert_eq!(kinds.len(), 5, "a winner, a runoff, seats, a tie and no quorum");
+    assert_eq!(kinds.len(), 6, "a winner, nobody, a runoff, seats, a tie and no quorum");
 }
 
 fn president(file: impl Into<CsvFile>) -> Import {

@@ -12,6 +12,8 @@ use super::{Workdir, numbered};
 use crate::verify::second_program;
 
 const DECISION: &str = "--reason Stuffing --decided-by Court --decided-on 2005-12-08";
+/// A decision under the law of July 2026, which lets a President be elected without an annulled station.
+const LATER_DECISION: &str = "--reason Stuffing --decided-by Court --decided-on 2026-08-25";
 const PRESIDENT: &str = "--kind president --date 2005-12-04";
 const VOTES: &str = "region,station,on_list,invalid,Ash,Elm\nN,1,900,1,300,200\nN,2,900,2,250,240\nS,3,1000,3,900,10\n";
 const MAJILIS: &str = "constituency,station,candidate,votes\n\
@@ -172,9 +174,9 @@ fn annulment_changes_winner_or_leaves_seat_open() {
 }
 
 #[test]
-fn annulled_station_of_the_kurultai_votes_again() {
+fn annulled_station_of_the_kurultai_votes_again_if_ordered() {
     let dir = Workdir::with_first_result(VOTES, "--kind kurultai-list --date 2026-08-23");
-    let annul = "--annul station=3 --reason Stuffing --decided-by Commission --decided-on 2026-08-25";
+    let annul = "--annul station=3 --votes-again yes --reason Stuffing --decided-by Commission --decided-on 2026-08-25";
     dir.assert_stops(&format!("first-election {annul}"), 3, "repeat-voting-pending");
     dir.save("again.csv", "station,invalid,Ash,Elm\n3,4,100,300\n");
     let output = dir.amend(&format!("{annul} --repeat-voting again.csv --repeat-date 2026-09-13"), "final");
@@ -227,14 +229,14 @@ fn quorum_asks_whether_annulled_voters_count() {
 #[test]
 fn annulment_drops_findings_and_corrections_of_station() {
     let votes = "station,in_boxes,invalid,Ash,Elm\n1,500,0,300,200\n2,490,0,250,240\n3,500,0,10,900\n";
-    let dir = Workdir::with_first_result(votes, "--kind president --date 1999-01-10 --provisional");
+    let dir = Workdir::with_first_result(votes, "--kind president --date 2026-08-10 --provisional");
     let header = "date,author,reason,station,figure,old,new\n";
-    dir.save("recount.csv", format!("{header}1999-01-12,Chair,Recount,3,Elm,900,800\n"));
+    dir.save("recount.csv", format!("{header}2026-08-12,Chair,Recount,3,Elm,900,800\n"));
     dir.amend("--corrections recount.csv --provisional", "corrected");
-    dir.amend(&format!("--annul station=3 --votes-again no {DECISION}"), "annulled");
+    dir.amend(&format!("--annul station=3 --votes-again no {LATER_DECISION}"), "annulled");
     dir.save(
         "recount.csv",
-        format!("{header}2005-12-09,Chair,Recount,1,Elm,200,199\n2005-12-09,Chair,Recount,1,invalid,0,1\n"),
+        format!("{header}2026-08-26,Chair,Recount,1,Elm,200,199\n2026-08-26,Chair,Recount,1,invalid,0,1\n"),
     );
     dir.amend("--corrections recount.csv", "final");
     assert_eq!(dir.votes_in("final"), [[550, 439]]);
@@ -246,9 +248,9 @@ fn station_without_a_protocol_can_be_annulled() {
     let dir = Workdir::new();
     dir.save("register.csv", "station,registered\n1,900\n2,900\n3,900\n");
     dir.save("votes.csv", "station,Ash,Elm\n1,300,200\n2,250,240\n");
-    dir.stdout("certify votes.csv --kind president --date 1999-01-10 --voters register.csv --provisional --out first");
+    dir.stdout("certify votes.csv --kind president --date 2026-08-10 --voters register.csv --provisional --out first");
     assert_contains(
-        &dir.amend(&format!("--annul station=3 --votes-again no {DECISION}"), "final"),
+        &dir.amend(&format!("--annul station=3 --votes-again no {LATER_DECISION}"), "final"),
         &["@headline-president(option=Ash)"],
     );
     assert_contains(&dir.read("final/report.html"), &["@annulled-no-protocol(list=3)"]);
@@ -283,16 +285,16 @@ fn annulled_figures_that_reveal_a_vote_are_withheld() {
 #[test]
 fn annulments_and_withdrawals_pass_up_through_the_commissions() {
     let dir = Workdir::new();
-    let options = "--kind president --date 1999-01-10 --candidates candidates.csv";
+    let options = "--kind president --date 2026-08-10 --candidates candidates.csv";
     dir.save("candidates.csv", "name,status\nAsh,\nElm,\nFir,withdrawn\n");
     dir.sign_part(
         "A",
         "station,Ash,Elm,Fir\n1,300,200,1\n2,900,10,1\n",
-        &format!("{options} --annul station=2 --votes-again no {DECISION}"),
+        &format!("{options} --annul station=2 --votes-again no {LATER_DECISION}"),
     );
     dir.sign_part("B", "station,Elm,Ash,Fir\n3,400,100,2\n4,50,60,1\n", options);
     dir.stdout("certify A B --lower-commissions lower --out first");
-    let output = dir.amend(&format!("--annul station=4 --votes-again no {DECISION}"), "nation");
+    let output = dir.amend(&format!("--annul station=4 --votes-again no {LATER_DECISION}"), "nation");
     let notices = [
         "@annulment-decision(places=2, author=A: Court, count=one, area=station)",
         "@annulment-decision(places=4, author=Court, count=one, area=station)",
@@ -305,8 +307,8 @@ fn annulments_and_withdrawals_pass_up_through_the_commissions() {
 
 #[test]
 fn verifiers_reject_counted_station_marked_as_annulled() {
-    let dir = Workdir::with_first_result(VOTES, "--kind president --date 1999-01-10");
-    dir.amend(&format!("--annul station=3 --votes-again no {DECISION}"), "forged");
+    let dir = Workdir::with_first_result(VOTES, "--kind president --date 2026-08-10");
+    dir.amend(&format!("--annul station=3 --votes-again no {LATER_DECISION}"), "forged");
     dir.save("forged/record.json", dir.read("forged/record.json").replace(r#""station":"3""#, r#""station":"2""#));
     assert_contains(&dir.run("verify forged", &[]).output(), &["@expected-no-annulled-votes()"]);
     if let Some((_, printed)) = second_program::check(&dir.path().join("forged")) {

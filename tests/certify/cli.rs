@@ -194,7 +194,7 @@ fn certify_supports_law_and_party_list_rule() {
     let lists = run("--rule party-list --seats 7 --method d-hondt --date 2024-06-09");
     assert!(lists.contains_like("@headline-seats(option=Red, seats=4, all=7)"), "{lists}");
     let law = run("--kind majilis-list --date 2004-09-19");
-    assert!(law.contains_like("@act-elections() as of 14 April 2004"), "{law}");
+    assert!(law.contains_like("@act-elections() as of 15 April 2004"), "{law}");
 }
 
 #[test]

@@ -71,8 +71,8 @@ fn seats_are_open_until_party_chooses() {
 }
 
 #[test]
-fn no_deputies_are_named_if_rule_is_unknown_for_date() {
-    for (day, expected) in [("1999-10-10", ""), ("2007-08-18", ""), ("2021-01-10", ""), ("2023-03-19", "Elm")] {
+fn party_chooses_since_june_2007_and_nobody_before_may_1999() {
+    for (day, expected) in [("1999-05-05", ""), ("2007-06-20", "Elm"), ("2021-01-10", "Elm"), ("2023-03-19", "Elm")] {
         let (output, names) =
             certified(setup().save("lists.csv", chosen(&["Elm"])), &IN_2004.replace("2004-09-19", day));
         assert_eq!(

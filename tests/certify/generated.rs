@@ -1,4 +1,4 @@
-//! Tests seeded random elections of 1999 in various layouts. The winners are computed here from Articles 41(4) and
+//! Tests seeded random elections of 1999 in various layouts. The winners are computed here from Articles 41(5) and
 //! 51(5).
 
 use std::cmp::Reverse;

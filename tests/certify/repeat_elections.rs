@@ -55,6 +55,7 @@ fn only_open_seat_within_term_can_be_filled() {
         ("2004-11-14 one.csv --completes first", "@completes-seat-filled()"),
         ("2004-09-19 two.csv --completes first", "@completes-not-earlier()"),
         ("2004-11-21 two.csv --completes first", "@ask-late-repeat-election(last=2004-11-19)"),
+        ("2008-09-20 one.csv --completes first --by-election", "@by-election-too-late(article=99)"),
         ("2004-11-14 two.csv --by-election", "--completes"),
     ] {
         let output = dir.certify_error(&format!("{MAJILIS} {options}"), 2);

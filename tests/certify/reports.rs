@@ -92,7 +92,7 @@ fn region_without_quorum_shows_no_winner() {
         &[
             "@headline-senator(option=Abenov, region=Akmola)",
             "@stand-no-quorum(list=Aktobe, list-plural=one)",
-            "@text-no-quorum() (101 needed)",
+            "@reason-electors(part=100, whole=200, least=101)",
         ],
     );
     for text in [&page, &protocol] {

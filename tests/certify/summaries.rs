@@ -54,7 +54,7 @@ fn two_round_summary_fits_screen_with_turnout() {
         "Turnout 57.50% 62.50%",
         "@text-first-round-needed(least=251, bar=@bar-of-ballots(bar=@bar-more-than(bar=50%)))",
         "@text-runoff-base(base=453)",
-        "Law @act-amended-1998(), Art. 41(4)",
+        "Law @act-amended-1998(), Art. 41(5)",
         "Checks @checks-passed() @checks-add-both()",
         "Report out/report.html (@report-unsigned())",
         "Inputs out-election/",
@@ -80,7 +80,6 @@ fn partial_majilis_is_not_called_complete() {
         "@needed-by-lists(least=42, bar=@bar-of-ballots(bar=7%)).",
         "Constituency 2 200 4 Runoff: Omarova 88, Petrenko 71 (101 needed)",
         "@text-each-needed(bar=@bar-of-ballots(bar=@bar-more-than(bar=50%)))",
-        "@finding-law-not-available()",
     ];
     assert_once(&lines, &wanted);
     assert!(lines.len() <= 30, "{lines:#?}");
@@ -102,7 +101,7 @@ fn senate_shows_row_and_steps_per_region() {
     let wanted = [
         "@headline-senator(option=Abenov, region=Akmola)",
         "Akmola 150 120 1 80.00% @text-elected(option=Abenov, votes=74) (61 needed)",
-        "Aktobe 200 100 0 50.00% @text-no-quorum() (101 needed)",
+        "Aktobe 200 100 0 50.00% @outcome-not-valid-for(reason=@reason-electors(part=100, whole=200, least=101))",
         "Atyrau 110 90 0 81.82% Runoff: Bekova 41, Ermekov 33 (46 needed)",
     ];
     assert_once(&lines, &wanted);

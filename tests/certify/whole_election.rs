@@ -132,7 +132,7 @@ fn sole_candidate_needs_acceptance_and_is_voted_for_or_against() {
     ] {
         let dir = Workdir::new();
         dir.save("a.csv", table);
-        let alone = dir.run("certify a.csv --kind president --date 1999-01-10 --out out", &[]);
+        let alone = dir.run("certify a.csv --kind president --date 2022-11-20 --out out", &[]);
         assert_exit(&alone, 3, "--accept one-candidate");
         assert_exit(&dir.follow(&alone, &[("TEXT", "held")], &[]), 0, "Ash 40 ");
         assert!(dir.read("out/record.json").contains("\"kind\":\"not-elected\""));

@@ -126,13 +126,19 @@ fn released_results_audits_and_proofs_verify() {
 }
 
 /// The right outcome of the result in `0.7.0/faulty-CODE`, for the code of each fault.
-const RIGHT_OUTCOMES: [(&str, &str); 3] = [
+const RIGHT_OUTCOMES: [(&str, &str); 6] = [
     // Elm has the votes of sumaya@, summer@ and cy@, and Ash has two.
     ("ballots-taken-for-totals", "@headline-elected(option=Elm)"),
     // Marsh has 270 of 9,120 votes and misses 5 %. Sainte-Laguë gives Hill, with 4,050 against 4,800, 14 of 30 seats.
     ("list-share-of-ballots", "Hill\u{a0}— 14"),
     // 0.7 × 4,900 × 145 / 84,900 is 5.86.
     ("one-list-quota", "@headline-seats(option=River, seats=140)"),
+    // In the runoff, Ash has 380 of 1,000 votes and needed 40 %.
+    ("conditions-of-1998", "@outcome-not-elected()"),
+    // A ruling elected Ash after a tied runoff for President.
+    ("ruling-against-law", "@outcome-repeat-election()"),
+    // In 2007, an amendment had a majority in one of three regions and needed two.
+    ("rule-out-of-place", "@outcome-not-adopted-for()"),
 ];
 
 #[test]
@@ -155,7 +161,14 @@ fn wrong_result_is_unaltered_and_fails_with_the_right_outcome() {
         assert_eq!(alone.code, Some(i32::from(code != "ballots-taken-for-totals")), "{}", alone.stdout);
 
         let (election, again) = (inputs(&result), result.with_file_name("again"));
-        let run = run_ok(["certify".as_ref(), election.as_os_str(), "--out".as_ref(), again.as_os_str()]);
+        let certify =
+            ["certify".as_ref(), election.as_os_str(), "--provisional".as_ref(), "--out".as_ref(), again.as_os_str()];
+        let toml = std::fs::read_to_string(election.join("election.toml")).unwrap();
+        if let Some((rest, _)) = toml.split_once("[[decision]]") {
+            assert_eq!(saylau(certify).code, Some(2));
+            std::fs::write(election.join("election.toml"), rest).unwrap();
+        }
+        let run = run_ok(certify);
         assert!(run.stdout.contains_like(outcome), "{}", run.stdout);
         assert!(verify(&result, &[]).stdout.starts_like("@verdict-wrong()"));
     }

@@ -42,14 +42,21 @@ fn symlinks_and_control_characters_are_handled_safely() {
 }
 
 #[test]
-fn stored_majilis_lot_verifies() {
+fn stored_majilis_lot_is_unaltered_and_wrong() {
     let folder = super::released::released("32fabe17");
-    let [result, election] = ["result", "election"].map(|name| folder.path().join("32fabe17/majilis-tie").join(name));
+    let [result, election] =
+        ["result", "election"].map(|name| folder.path().join("32fabe17/faulty-majilis-tie").join(name));
     let run = saylau(["verify".as_ref(), result.as_os_str(), "--inputs".as_ref(), election.as_os_str()]);
-    assert!(run.code == Some(0) && run.stdout.contains_like("@stand-lot()"), "{}{}", run.stdout, run.stderr);
+    assert!(
+        run.code == Some(1) && run.stdout.contains_like("@fault-ruling-against-law()"),
+        "{}{}",
+        run.stdout,
+        run.stderr
+    );
     let Some(mut command) = script("verify.mjs") else { return };
     let output = command.arg(&result).output().unwrap();
-    assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
+    let said = String::from_utf8_lossy(&output.stdout);
+    assert!(!output.status.success() && said.contains("applied the rules wrongly"), "{said}");
 }
 
 #[test]

@@ -47,7 +47,7 @@ pub(crate) struct BallotArgs {
     /// Treat two spellings as one name; NAME=NAME confirms an unusual name. In the spelling, escape `=` as `\=`
     #[arg(long, value_name = "SPELLING=NAME", value_parser = parse_spelling, allow_hyphen_values = true)]
     same: Vec<String>,
-    /// Whether a referendum amends the Constitution; since 2008 this also requires a majority in two thirds of the
+    /// Whether a referendum amends the Constitution; since 2007 this also requires a majority in two thirds of the
     /// regions
     #[arg(long, value_name = "yes|no", value_parser = clap::builder::BoolishValueParser::new(), hide_possible_values = true)]
     amends_constitution: Option<bool>,

@@ -194,7 +194,7 @@ fn standing(folder: &Path, toml: &str, night: &ElectionNight) -> Option<Vec<Reco
     let files: Vec<_> = names.into_iter().map(|name| (folder.join(&name), name)).collect();
     let loaded = load_files(&updated_manifest(toml, night, &[], None), &files, &saylau_job::load_options()).ok()?;
     let sums = loaded.counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>().ok()?;
-    let edition = loaded.election.named_edition().or(Edition::on(loaded.election.date)).or(Edition::all().first())?;
+    let edition = loaded.election.edition_in(None).or(Edition::all().first())?;
     Some(standing_decisions(&loaded.election, &sums, &[&loaded.decisions, decisions].concat(), edition))
 }
 

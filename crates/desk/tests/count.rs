@@ -2,13 +2,16 @@
 
 use std::fs;
 
+use saylau_job::{Election, Input};
+use saylau_tally::kind::Kind;
 use saylau_testing::{Like, assert_in_order};
 
 use crate::Desk;
 use crate::browser::Browser;
 use crate::end_to_end::{receive, set_up};
 use crate::scenarios::{
-    CONSISTENT, close_and_certify, consistent_with, receive_contest, set_up_small, setup_fields, submit_entry,
+    CONSISTENT, close_and_certify, consistent_with, receive_contest, set_up_small, set_up_with, setup_fields,
+    submit_entry,
 };
 
 /// Receives a protocol and has both users type it.
@@ -158,12 +161,12 @@ fn winner_behind_against_all_is_flagged() {
     count_station(
         &mut both,
         "1",
-        "custom",
+        "akim",
         &[&consistent_with(&[("A", "21"), ("B", "16")])[..], &[("Against all", "62")]].concat(),
     );
     let [mut chair, _] = both;
     let text = "@step-against-all-leads(votes=62, option=A, option_votes=21)";
-    assert_in_order(&chair.get("/close").body, &[text, "@desk-close-own-rule()", "action=\"/close\""]);
+    assert_in_order(&chair.get("/close").body, &[text, "action=\"/close\""]);
     assert_in_order(&chair.get("/hall").body, &[text]);
     close_and_certify(&mut chair);
     let result = chair.get("/result/report.html").body;
@@ -227,8 +230,9 @@ fn three_contests_are_counted_together() {
 fn setup_rejects_contest_without_a_rule() {
     let folder = tempfile::tempdir().unwrap();
     let desk = Desk::start(folder.path(), "0");
-    // No referendum law is implemented under the Constitution of 2026.
-    let fields = [&setup_fields("referendum", "Yes\nNo", "1; School; 200")[..], &[("checked", "yes")]].concat();
+    // The voters did not elect akims then.
+    let mut fields = [&setup_fields("akim", "A\nB", "1; School; 200")[..], &[("checked", "yes")]].concat();
+    fields[1] = ("date", "2020-12-20");
     let page = desk.browser(&desk.code).post("/begin", &fields);
     assert_eq!(page.status, 422);
     assert!(page.body.contains_like("@desk-setup-no-rule(ballot=1)") && !page.body.contains("--law"), "{}", page.body);
@@ -261,4 +265,50 @@ fn stale_table_is_neither_shown_nor_certified() {
     fs::set_permissions(&table, writable).unwrap();
     assert_eq!(chair.post("/certify", &[]).status, 303);
     assert_in_order(&chair.get("/protocol").body, &["B is elected"]);
+}
+
+#[test]
+fn every_type_of_contest_is_decided_as_by_the_command() {
+    let (tied, ahead) = (&[("A", "45"), ("B", "45"), ("C", "19")][..], &[("A", "60"), ("B", "30"), ("C", "19")][..]);
+    let types = [
+        ("akim", Kind::Akim, &[][..], tied, "runoff"),
+        ("maslikhat", Kind::Maslikhat, &[], tied, "runoff"),
+        ("maslikhat-list", Kind::Maslikhat, &[("seats", "7")], ahead, "seats"),
+        ("kurultai-list", Kind::KurultaiList, &[], ahead, "seats"),
+        ("president", Kind::President, &[], tied, "runoff"),
+        ("referendum", Kind::Referendum, &[], &[("Yes", "56"), ("No", "53")], "adopted"),
+        ("several", Kind::Custom, &[("rule", "plurality"), ("seats", "1")], ahead, "elected"),
+        ("custom", Kind::Custom, &[("rule", "count")], ahead, "leads"),
+    ];
+    let outcome = |result: &std::path::Path| {
+        let record: serde_json::Value = serde_json::from_slice(&fs::read(result.join("record.json")).unwrap()).unwrap();
+        record["results"][0]["determinations"][0]["outcome"].clone()
+    };
+    for (name, kind, options, votes, expected) in types {
+        let (folder, other) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
+        let desk = Desk::start(folder.path(), "0");
+        let (names, figures): (Vec<_>, Vec<_>) = votes.iter().copied().unzip();
+        let (prefix, station) = if name == "maslikhat" { ("1; ", "1; School; 200; 1") } else { ("", "1; School; 200") };
+        let ballot = names.iter().map(|name| format!("{prefix}{name}")).collect::<Vec<_>>().join("\n");
+        let seats = options.iter().filter(|(key, _)| *key == "seats").map(|(_, seats)| ("seats1", *seats));
+        let mut both =
+            set_up_with(&desk, &setup_fields(name, &ballot, station).into_iter().chain(seats).collect::<Vec<_>>());
+        let accounts = consistent_with(&[("issued", "110"), ("unused", "90"), ("in_boxes", "110")]);
+        count_station(
+            &mut both,
+            "1",
+            kind.of_contest(name.ends_with("list")).name(),
+            &[&accounts[..6], votes].concat(),
+        );
+        close_and_certify(&mut both[0]);
+
+        let (table, out) = (other.path().join("votes.csv"), other.path().join("out"));
+        fs::write(&table, format!("station,voters,invalid,{}\n1,200,1,{}\n", names.join(","), figures.join(",")))
+            .unwrap();
+        let election = Election::new(kind, "2026-12-20".parse().unwrap()).ballots(Input::path(&table));
+        let election = options.iter().fold(election, |election, (key, value)| election.option(key, value));
+        election.option("provisional", "yes").certify().unwrap().write_to(&out).unwrap();
+        assert_eq!(outcome(&folder.path().join("result-1")), outcome(&out), "{name}");
+        assert_eq!(outcome(&out)["kind"], expected, "{name}");
+    }
 }

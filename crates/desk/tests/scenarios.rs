@@ -314,7 +314,7 @@ fn akim_is_elected_by_plurality() {
     let folder = tempfile::tempdir().unwrap();
     let desk = Desk::start(folder.path(), "0");
     let [mut chair, mut secretary] = set_up_small(&desk, "akim", "A\nB", "1; School; 200");
-    receive_contest(&mut secretary, "1", "custom");
+    receive_contest(&mut secretary, "1", "akim");
     for user in [&mut chair, &mut secretary] {
         enter_protocol(user, "1", &CONSISTENT);
     }

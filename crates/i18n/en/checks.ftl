@@ -80,3 +80,6 @@ fault-remedy = Certify the election folder again with this release.
 fault-ballots-taken-for-totals = Ballots were taken for rows of totals and not counted, because they began with letters such as “sum” or “total”.
 fault-list-share-of-ballots = The votes of each list were divided by the number of ballots, although each voter had several votes.
 fault-one-list-quota = Only one list met the threshold, and the quota was made from its votes alone. The law adds those of the next list.
+fault-ruling-against-law = A ruling or a lot decided a point that the law settles otherwise.
+fault-conditions-of-1998 = The turnout and the least share that the law required until May 1999 were not checked.
+fault-rule-out-of-place = A rule was applied that did not hold on that day or for that office.

@@ -52,6 +52,10 @@ step-residence-reached = The law requires { $years } { $years-plural ->
         [one] year
        *[other] years
     } of residence in Kazakhstan. Counted from { $since }, complete on { $complete }; the election is on { $on }: reached.
+step-residence-not-reached = The law requires { $years } { $years-plural ->
+        [one] year
+       *[other] years
+    } of residence in Kazakhstan. Counted from { $since }, complete on { $complete }; the election is on { $on }: not reached.
 step-region-reached = The law requires { $years } { $years-plural ->
         [one] year
        *[other] years
@@ -100,8 +104,8 @@ step-service-too-short = Has served { $served_years } { $served_years-plural ->
 
 step-birthday-on-the-day = The age of { $years } is reached on the very day of the election; born on { $birth }. The whole birthday counts.
 step-leap-day-birthday = Born on 29 February, { $birth }: the age of { $years } is reached on 28 February of this year.
-step-president-since-2026 = The Constitution of 2026 also requires higher education and five years of public service, and allows one term; whether an earlier presidency counts is disputed. Its full text is not available, so nothing is decided.
 step-offices-not-known = The offices held are not known: their compatibility with a mandate is not checked.
+step-corruption-not-known = It is not known whether a court found the person guilty of corruption: that bar is not checked.
 step-other-citizenship = Has the citizenship of another state too. It is not recognized: before the law of the Republic the person is its citizen alone. Whether the citizenship of the Republic was lost by it is for the law on citizenship to say.
 step-office-to-give-up = To be given up if elected: { $office }.
 step-party-membership-barred = Must not belong to a political party: { $office }.
@@ -110,6 +114,10 @@ word-requirement-citizen = a citizen of the Republic
 word-requirement-not-incapable = not judged incapable by a court
 word-requirement-not-confined = not in confinement on a court's sentence
 word-requirement-no-conviction = no conviction that is neither spent nor lifted
+word-requirement-no-corruption = not found guilty of corruption by a court
+word-requirement-public-service = length of public service
+word-requirement-no-earlier-term = not yet elected for the single term
+word-requirement-resident-for = years of residence in Kazakhstan up to the election
 word-requirement-citizen-by-birth = a citizen by birth
 word-requirement-citizen-for = years of citizenship
 word-requirement-age = age

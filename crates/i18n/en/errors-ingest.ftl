@@ -145,6 +145,7 @@ title-majilis-list = Election of the Majilis by party lists
 title-majilis-constituency = Election of the Majilis in constituencies
 title-kurultai = Election of the Kurultai
 title-akim = Election of the akim
+title-recall = Recall of a deputy
 title-senate = Election of the Senate
 title-maslikhat = Election of the maslikhat
 title-referendum = Referendum

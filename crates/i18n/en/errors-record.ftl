@@ -48,6 +48,7 @@ completes-runoff-due = that result calls a runoff for { $place }; add it to that
 completes-no-open-seat = that result leaves no seat open for { $place }
 completes-seat-ambiguous = that result has several seats for { $place }; name the contest as it does, in a column `contest`
 completes-not-earlier = that election was held on { $date }, which is not before this one
+by-election-too-late = the term began with the election of { $date }, and the law allows no by-election after { $last } (Law on Elections, Art. { $article }); check the date, and that this is the latest general election
 no-common-candidates = none of the current candidates or parties stood for the same office in that election
 reason-not-folder = it is not a folder
 reason-extra-file = it contains `{ $name }`

@@ -7,6 +7,7 @@ kind-majilis-list = Seats of the Majilis by party lists
 kind-kurultai-list = Seats of the Kurultai by party lists
 kind-majilis-constituency = Seats of the Majilis in single-mandate constituencies
 kind-akim = Election of the akim
+kind-recall = Recall of a deputy
 kind-senate = Election of senators
 kind-maslikhat = Election of deputies of maslikhats
 kind-referendum = Republican referendum
@@ -299,6 +300,12 @@ parameter-maslikhat-equal-votes = Maslikhats: equal votes among more than two ca
 parameter-referendum-rule = Rule of the referendum
 parameter-referendum-regions = Regions that must have a majority
 parameter-law-on-elections = Text of the Law on Elections on rounds and sittings
+parameter-runoff-drop-out = A drop-out from a runoff
+parameter-sole-candidate = An election with one candidate
+parameter-runoff-least-percent = Least share in a runoff for Parliament, %
+parameter-maslikhat-runoff-least-percent = Least share in a runoff for a maslikhat, %
+parameter-list-seating = Who takes a list's seats
+parameter-recall = Recall of a deputy
 
 # The first words of the page. A sentence that begins with “then-” follows a name.
 
@@ -371,6 +378,8 @@ headline-elected = { $option } is elected.
 headline-elected-by-lot = { $option } is elected by lot.
 headline-runoff = { $options } go to a runoff.
 headline-adopted = The decision is adopted.
+headline-recalled = The deputy is recalled.
+headline-not-recalled = The deputy is not recalled.
 headline-no-quorum = No quorum: the vote is not valid.
 then-exactly = has exactly as many votes as needed.
 then-in = gets in with { $votes } { $votes-plural ->

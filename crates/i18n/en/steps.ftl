@@ -75,6 +75,14 @@ step-second-round-elected = { $option } has { $votes } { $votes-plural ->
         [one] vote
        *[other] votes
     }, more than { $other } with { $other_votes }.
+step-runoff-share-reached = { $option } has the share that a runoff requires, with { $votes } { $votes-plural ->
+        [one] vote
+       *[other] votes
+    }.
+step-runoff-share-missed = { $option } leads with { $votes } { $votes-plural ->
+        [one] vote
+       *[other] votes
+    }, short of the share that a runoff requires.
 step-second-round-tied = { $options } are tied in the runoff, with { $votes } { $votes-plural ->
         [one] vote
        *[other] votes
@@ -83,7 +91,7 @@ step-repeat-election = Repeat elections are held, with new nominations.
 step-repeated-within-two-months = The election was not held validly; it is repeated within two months.
 step-elected-without-vote = Only { $option } is left, and is elected without a vote.
 step-replacement-not-at-hand = Whether another candidate takes the place in the runoff depends on a wording of the law that is not available. Next by votes: { $options }.
-step-law-silent = No available text of the law says what follows from this.
+step-law-silent = The law does not say what follows from this.
 
 step-most-votes = { $option } leads with { $votes } { $votes-plural ->
         [one] vote
@@ -280,10 +288,10 @@ step-reading-chosen = { $date-any ->
 }
 
 step-two-candidates-conflict = Two candidates and nobody elected: the Constitution calls for a runoff, the Law on Elections for repeat elections. The Constitution has been followed.
+step-two-candidates-open = Neither of two candidates is elected. The law orders a runoff only if there were more, and does not order a repeat election.
 step-one-candidate = { $option } was the only candidate on the ballot paper.
 step-one-candidate-against-law-on-elections = { $option } was the only candidate on the ballot paper. The law does not foresee such an election: it is put off by up to two months, with new nominations.
 step-akim-election-postponed = The election of an akim with fewer than two candidates is postponed by up to 15 days.
-step-alone-in-second-round = One candidate was left in the runoff. That more than half of those who took part must then vote for them is inferred: the law said so of the Senate until April 2004.
 step-first-round-not-given = The first round was not given, so it is not checked who was entitled to stand in the runoff.
 step-second-quorum-reading = The quorum of electors is applied to the runoff too, because the provision does not distinguish the rounds.
 step-region-supposed = Only the maslikhats of regions, cities of republican significance and the capital have party lists, so this is assumed to be one of them. To state it, set `level` in election.toml.
@@ -333,6 +341,8 @@ word-reading-most-votes = the most votes win
 word-reading-more-than-half = more than half of the votes win; otherwise there is a runoff
 word-reading-next-by-votes = the next by votes takes the place
 word-reading-nobody-replaces = nobody takes the place
+word-reading-runoff = a runoff follows
+word-reading-repeat-election = a repeat election follows
 word-outcome-elected = elected
 word-outcome-runoff = runoff
 word-outcome-repeat-election = repeat elections

@@ -133,6 +133,7 @@ title-majilis-list = Мәжіліс депутаттарының партиял�
 title-majilis-constituency = Мәжіліс депутаттарының округтер бойынша сайлауы
 title-kurultai = Құрылтай депутаттарының сайлауы
 title-akim = Әкім сайлауы
+title-recall = Депутатты кері шақырып алу
 title-senate = Сенат депутаттарының сайлауы
 title-maslikhat = Мәслихат депутаттарының сайлауы
 title-referendum = Референдум

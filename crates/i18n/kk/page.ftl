@@ -7,6 +7,7 @@ kind-majilis-list = Партиялық тізімдер бойынша Мәжі�
 kind-kurultai-list = Партиялық тізімдер бойынша Құрылтай мандаттары
 kind-majilis-constituency = Бір мандатты округтер бойынша Мәжіліс мандаттары
 kind-akim = Әкім сайлауы
+kind-recall = Депутатты кері шақырып алу
 kind-senate = Сенат депутаттарының сайлауы
 kind-maslikhat = Мәслихат депутаттарының сайлауы
 kind-referendum = Республикалық референдум
@@ -230,6 +231,12 @@ parameter-maslikhat-equal-votes = Мәслихаттар: екіден көп к
 parameter-referendum-rule = Референдум ережесі
 parameter-referendum-regions = Көпшілік керек өңірлер
 parameter-law-on-elections = Сайлау туралы заңның турлар мен отырыстар туралы мәтіні
+parameter-runoff-drop-out = Екінші турдан шығып қалу
+parameter-sole-candidate = Бір кандидат қатысатын сайлау
+parameter-runoff-least-percent = Парламент сайлауының екінші турындағы ең аз үлес, %
+parameter-maslikhat-runoff-least-percent = Мәслихат сайлауының екінші турындағы ең аз үлес, %
+parameter-list-seating = Тізімнің мандаттарын кім алады
+parameter-recall = Депутатты кері шақырып алу
 
 # Беттің алғашқы сөздері. «then-» сөйлемі атаудан кейін тұрады.
 
@@ -272,6 +279,8 @@ headline-elected = { $option } сайланды.
 headline-elected-by-lot = { $option } жеребе бойынша сайланды.
 headline-runoff = { $options } екінші турға шығады.
 headline-adopted = Шешім қабылданды.
+headline-recalled = Депутат кері шақырып алынды.
+headline-not-recalled = Депутат кері шақырып алынбады.
 headline-no-quorum = Кворум жоқ: дауыс беру өтпеді.
 then-exactly = тура керегінше дауыс алды.
 then-in = кедергіден { $votes } артық дауыспен өтті.

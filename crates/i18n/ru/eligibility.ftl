@@ -58,6 +58,10 @@ step-residence-reached = Требуется не менее { $years } { $years-
         [one] года
        *[other] лет
     } проживания в Казахстане. Отсчёт идёт с { $since }, срок исполняется { $complete }; день выборов — { $on }. Исполнилось.
+step-residence-not-reached = Требуется не менее { $years } { $years-plural ->
+        [one] года
+       *[other] лет
+    } проживания в Казахстане. Отсчёт идёт с { $since }, срок исполняется { $complete }; день выборов — { $on }. Не исполнилось.
 step-region-reached = Требуется не менее { $years } { $years-plural ->
         [one] года
        *[other] лет
@@ -134,8 +138,8 @@ step-leap-day-birthday = Родившемуся 29 февраля { $years } { $
         [few] года
        *[many] лет
     } в этом году исполняется 28 февраля; дата рождения — { $birth }.
-step-president-since-2026 = Конституция 2026 года требует, кроме прочего, высшего образования и пяти лет государственной службы и допускает один срок; засчитывается ли прежнее президентство, спорно. Полного её текста в программе нет, поэтому ничего не решается.
 step-offices-not-known = Занимаемые должности неизвестны: их совместимость с мандатом не проверена.
+step-corruption-not-known = Неизвестно, признал ли суд лицо виновным в коррупции: этот запрет не проверен.
 step-other-citizenship = Есть и гражданство другого государства. Оно не признаётся: для закона Республики это только её гражданин. Утрачено ли из-за него гражданство Республики, говорит закон о гражданстве.
 step-office-to-give-up = В случае избрания придётся оставить: { $office }.
 step-party-membership-barred = Не должен состоять в политической партии: { $office }.
@@ -144,6 +148,10 @@ word-requirement-citizen = гражданство Республики
 word-requirement-not-incapable = не признан судом недееспособным
 word-requirement-not-confined = не содержится в местах лишения свободы по приговору суда
 word-requirement-no-conviction = нет непогашенной или неснятой судимости
+word-requirement-no-corruption = не признан судом виновным в коррупции
+word-requirement-public-service = стаж государственной службы
+word-requirement-no-earlier-term = ещё не избирался на единственный срок
+word-requirement-resident-for = срок проживания в Казахстане перед выборами
 word-requirement-citizen-by-birth = гражданин Республики по рождению
 word-requirement-citizen-for = срок пребывания в гражданстве
 word-requirement-age = возраст

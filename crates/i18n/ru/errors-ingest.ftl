@@ -153,6 +153,7 @@ title-majilis-list = Выборы депутатов Мажилиса по па�
 title-majilis-constituency = Выборы депутатов Мажилиса по округам
 title-kurultai = Выборы депутатов Курултая
 title-akim = Выборы акима
+title-recall = Отзыв депутата
 title-senate = Выборы депутатов Сената
 title-maslikhat = Выборы депутатов маслихата
 title-referendum = Референдум

@@ -7,6 +7,7 @@ kind-majilis-list = Мандаты Мажилиса по партийным сп
 kind-kurultai-list = Мандаты Курултая по партийным спискам
 kind-majilis-constituency = Мандаты Мажилиса по одномандатным округам
 kind-akim = Выборы акима
+kind-recall = Отзыв депутата
 kind-senate = Выборы депутатов Сената
 kind-maslikhat = Выборы депутатов маслихатов
 kind-referendum = Республиканский референдум
@@ -326,6 +327,12 @@ parameter-maslikhat-equal-votes = Маслихаты: равное число г
 parameter-referendum-rule = Правило референдума
 parameter-referendum-regions = Регионы, где нужно большинство
 parameter-law-on-elections = Текст Закона о выборах о турах и заседаниях
+parameter-runoff-drop-out = Выбытие из второго тура
+parameter-sole-candidate = Выборы с одним кандидатом
+parameter-runoff-least-percent = Наименьшая доля во втором туре выборов в Парламент, %
+parameter-maslikhat-runoff-least-percent = Наименьшая доля во втором туре выборов в маслихат, %
+parameter-list-seating = Кому достаются мандаты списка
+parameter-recall = Отзыв депутата
 
 # Первые слова страницы. Предложение «then-» следует за именем.
 
@@ -422,6 +429,8 @@ headline-elected = Избран кандидат { $option }.
 headline-elected-by-lot = { $option } побеждает по жребию.
 headline-runoff = { $options } выходят во второй тур.
 headline-adopted = Решение принято.
+headline-recalled = Депутат отозван.
+headline-not-recalled = Депутат не отозван.
 headline-no-quorum = Нет кворума: голосование не состоялось.
 then-exactly = набирает ровно столько голосов, сколько нужно.
 then-in = проходит с запасом в { $votes } { $votes-plural ->

@@ -1,6 +1,6 @@
 //! Translates the errors that occur in applying the law to an election.
 
-use saylau_tally::law::{ConstituencyRule, Edition, Error, Known};
+use saylau_tally::law::{ConstituencyRule, Edition, Error};
 use saylau_tally::text::{Id, Language};
 
 use crate::{Values, Words, citation, key, tr};
@@ -37,6 +37,7 @@ fn message(error: &Error, words: &Words) -> String {
                 .text("missing", missing.as_str()),
         ),
         Error::ReadingByLot { contest, constituency } => ("reading-by-lot", place_values(contest, constituency)),
+        Error::NoRecall { contest } => ("no-recall", contest_values(contest)),
         Error::RoundUnknown { contest } => ("round-unknown", contest_values(contest)),
         Error::FirstRoundMissing { contest, follows } => {
             ("first-round-missing", contest_values(contest).text("follows", follows.as_str()))
@@ -100,7 +101,6 @@ fn message(error: &Error, words: &Words) -> String {
 fn latest_edition_with(kind: &str) -> &'static str {
     let has = |edition: &&Edition| match kind {
         "senate" => edition.has_senate(),
-        "referendum" => edition.referendum_rule().value != Known::No,
         _ => edition.constituency_rule().value != ConstituencyRule::None,
     };
     Edition::all().iter().rev().find(has).map_or("", Edition::name)
@@ -168,7 +168,7 @@ mod tests {
     fn unsupported_kind_suggests_latest_edition() {
         // The Constitution of 1995 expired at the end of June 2026, and with it the Senate and the constituencies.
         let last = Edition::on("2026-06-30".parse().unwrap()).unwrap();
-        for kind in ["senate", "referendum", "majilis-constituency"] {
+        for kind in ["senate", "majilis-constituency"] {
             let (contest, at) = (Id::nation(), last.referendum_rule().at.clone());
             let error = Error::KindUnknown { contest, kind, edition: "2026".to_owned(), at, missing: String::new() };
             for text in Language::ALL.map(|language| render_law_error(&error, "election.toml", language)) {

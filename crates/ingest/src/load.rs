@@ -16,6 +16,7 @@ use saylau_tally::correction::Correction;
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Constituency, Election, Region};
 use saylau_tally::finding::{Acceptance, Code, Finding, Severity, Source};
+use saylau_tally::law::Release;
 use saylau_tally::outcome::Value;
 use saylau_tally::relations;
 use saylau_tally::replacement::EarlierResults;
@@ -143,7 +144,8 @@ fn with_thread_pool(options: &Options, read: impl FnOnce() -> Result<Loaded, Err
 }
 
 fn read(folder: &Folder, toml: &Bytes, hints: DraftHints, options: &Options) -> Result<Loaded, Error> {
-    let file = ElectionFile::new(&toml.content)?;
+    let mut file = ElectionFile::new(&toml.content)?;
+    file.release = options.as_release_0_7.then_some(Release::V0_7);
     let settings = file.settings()?;
     run_pipeline(folder, toml, &file, settings, None, hints, options)
 }

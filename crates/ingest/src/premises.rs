@@ -41,6 +41,6 @@ fn premises_note(scope: &Scope, reconciled: Reconciled) -> Option<Finding> {
 impl Scope<'_> {
     /// Returns the edition of the law named in `election.toml`, or the one in force on election day if none is named.
     pub(crate) fn edition(&self) -> Option<&'static Edition> {
-        self.settings.election.named_edition().or_else(|| Edition::on(self.settings.election.date))
+        self.settings.election.edition_in(self.file.release)
     }
 }

@@ -109,7 +109,7 @@ columns = { station = "station", contest = "contest" }
 "#;
     let csv = "station,contest,a,b\n1,one,1,1\n2,one,2,1\n3,one,2,1\n2,two,3,1\n";
     let loaded = loaded(&[("election.toml", toml), ("p.csv", csv), ("s.csv", "station,okrug\n1,A\n2,B\n3,B\n")]);
-    assert_eq!(findings(&loaded), [("law-not-available", 0, 0), ("station-missing", 4, 1)]);
+    assert_eq!(findings(&loaded), [("station-missing", 4, 1)]);
     let missing = loaded.findings.iter().find(|finding| finding.code == "station-missing").unwrap();
     assert_eq!(missing.station.as_ref().unwrap().as_str(), "3");
     assert_eq!(loaded.election.contests[1].constituencies.len(), 1);

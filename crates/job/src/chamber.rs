@@ -266,7 +266,7 @@ impl Chamber {
     #[doc(hidden)]
     pub fn from_decided(decided: &Decided) -> Self {
         let (election, results, edition) = (decided.election(), decided.results(), decided.edition());
-        let lists = ListDeputies::all(election, edition.in_force_from(), results, &decided.loaded.lists);
+        let lists = ListDeputies::all(election, edition, results, &decided.loaded.lists);
         let mut chamber = Self::empty(edition);
         chamber.races = chamber.races_of(0, election, results, &lists);
         chamber.regions = election.regions.iter().map(|region| region.id.clone()).collect();

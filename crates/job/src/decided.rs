@@ -65,12 +65,14 @@ impl Decided {
     /// Returns an error if no edition of the law applies, the previous result is invalid, a sum overflows, or the law
     /// cannot be applied to the count.
     pub fn from_loaded(folder: &Path, loaded: Loaded, edition: Option<&'static Edition>) -> Result<Self, Error> {
+        let edition = edition.map(|edition| edition.for_day(loaded.election.date));
         let edition = edition.or(loaded.edition()).ok_or_else(|| no_edition_error(&loaded.election))?;
         let previous = loaded.previous.as_ref().map(|(path, bytes)| {
             Previous::parse(bytes, &loaded.election).map_err(|reason| about_path(&folder.join(path), &reason))
         });
         let completes = loaded.completes.as_ref().map(|linked| {
             Completed::parse(&linked.record, &loaded.election, linked.by_election)
+                .and_then(|completed| completed.check_day(&loaded.election, edition).map(|()| completed))
                 .map_err(|reason| about_path(&folder.join(&linked.path), &reason))
         });
         let (previous, completes) = (previous.transpose()?, completes.transpose()?);

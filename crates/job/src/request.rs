@@ -205,7 +205,7 @@ pub(crate) fn missing_date_error() -> ImportError {
 impl Request<'_> {
     /// Returns the edition of the law that the user chose, or else the one in force on the day of voting.
     fn applicable_edition(&self) -> Option<&'static Edition> {
-        self.edition.or_else(|| self.choices.date.and_then(Edition::on))
+        Edition::select(self.edition, self.choices.date)
     }
 
     /// Returns the files that options refer to. They may be in the same folder as the main files of votes, but must not

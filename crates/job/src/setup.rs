@@ -262,7 +262,7 @@ impl NewContest {
         let option = |NewOption { name, .. }: &NewOption| {
             let role = match words::option_role(name) {
                 role @ OptionRole::AgainstAll => role,
-                role @ (OptionRole::Yes | OptionRole::No) if self.kind == Kind::Referendum => role,
+                role @ (OptionRole::Yes | OptionRole::No) if self.kind.is_question() => role,
                 _ => OptionRole::Contender,
             };
             OptionFormat { role, ..OptionFormat::new(name.clone()) }

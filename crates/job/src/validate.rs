@@ -99,12 +99,15 @@ pub fn require_rule_and_date(choices: &DraftChoices) -> Result<(), Error> {
 }
 
 /// Returns an error if an option is set that the chosen law or rule does not use.
-pub(crate) fn reject_unused_options(choices: &DraftChoices, named_edition: Option<&Edition>) -> Result<(), Error> {
+pub(crate) fn reject_unused_options(
+    choices: &DraftChoices,
+    named_edition: Option<&'static Edition>,
+) -> Result<(), Error> {
     let (threshold, base) = (("--threshold", choices.threshold.is_some()), ("--base", choices.base.is_some()));
     let (method, seats) =
         (("--method", choices.method.is_some()), ("--seats", choices.seats.is_some_and(|seats| seats != 1)));
     // The law fixes the number of seats, except for maslikhat lists. `--seats` may still repeat the statutory number.
-    let accepts_seats = |kind| match (kind, named_edition.or_else(|| choices.date.and_then(Edition::on))) {
+    let accepts_seats = |kind| match (kind, Edition::select(named_edition, choices.date)) {
         (Kind::Maslikhat, edition) => edition.is_none_or(|edition| edition.maslikhat_lists().is_some()),
         (Kind::Majilis | Kind::MajilisList | Kind::KurultaiList, edition) => {
             edition.is_none_or(|edition| choices.seats == Some(edition.list_seats().value))

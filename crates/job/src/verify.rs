@@ -141,7 +141,6 @@ pub fn recount(
         && verification.is_unaltered()
     {
         if let Some(right) = right {
-            let right = Decided::from_loaded(inputs, right.loaded.clone(), Some(find_edition(&record.edition.name)?))?;
             result.compare_with_right_count(&mut verification, &right.certification(record.provisional)?)?;
         }
         return Ok((verification, None, changed_files));

@@ -113,7 +113,7 @@ fn votes_again(
     election: &Election,
 ) -> Result<bool, Error> {
     let AnnulmentFormat { votes_again, repeat_date, .. } = table.get_ref();
-    let edition = election.named_edition().or(Edition::on(election.date)).or(Edition::all().first());
+    let edition = election.edition_in(file.release).or(Edition::all().first());
     let (citation, rule) =
         annulment_rule(kind, area, edition.ok_or_else(|| Error::internal("the law has no edition"))?);
     let article = citation.article.to_string();

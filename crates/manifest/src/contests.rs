@@ -124,7 +124,7 @@ pub(super) fn nation(entitled: Option<u64>, options: Vec<BallotOption>) -> Const
 /// to a question must always be listed.
 fn options_as_found(file: &ElectionFile, format: &ContestFormat, kind: &ContestKind) -> Result<bool, Error> {
     let Some(as_found) = &format.options else { return Ok(false) };
-    if is_question(kind) {
+    if kind.is_question() {
         return Err(file.invalid(as_found, msg!("yes-answer-unknown")).help(msg!("hint-list-answers")));
     }
     match format.constituency.iter().find_map(|constituency| constituency.option.first()) {
@@ -158,6 +158,7 @@ fn read_kind(file: &ElectionFile, format: &ContestFormat, election: &ElectionFor
         Kind::MajilisConstituency => ContestKind::MajilisConstituency,
         Kind::Senate => ContestKind::Senate,
         Kind::Akim => ContestKind::Akim,
+        Kind::Recall => ContestKind::Recall,
         Kind::Maslikhat => maslikhat(None),
         Kind::MaslikhatList => maslikhat(Some(FilledBy::Lists)),
         Kind::MaslikhatConstituency => maslikhat(Some(FilledBy::Constituencies)),
@@ -228,7 +229,7 @@ fn constituency_source(file: &ElectionFile, format: &ContestFormat) -> Result<Co
         (Some(_), Some(span)) => Err(file.error_at(span, msg!("constituencies-listed-and-found"))),
         (Some(_), None) => Ok(Constituencies::Listed),
         (None, Some(_)) => Ok(Constituencies::AsFound),
-        (None, None) if is_nationwide || matches!(format.kind.get_ref(), Kind::Custom | Kind::Akim) => {
+        (None, None) if is_nationwide || matches!(format.kind.get_ref(), Kind::Custom | Kind::Akim | Kind::Recall) => {
             Ok(Constituencies::Nation)
         }
         (None, None) => {
@@ -308,7 +309,7 @@ fn check_option(
     let id = format.id.get_ref();
     let is_answer = matches!(format.role, Role::Yes | Role::No);
     let may_repeat = matches!(format.role, Role::Contender | Role::Withdrawn | Role::WriteIn);
-    let message = match (is_question(kind), is_answer) {
+    let message = match (kind.is_question(), is_answer) {
         (false, true) => msg!("answer-without-question", id),
         (true, false) => msg!("answer-role-missing", id),
         _ if !may_repeat && before.iter().any(|other| other.role == format.role) => msg!("option-role-duplicate", id),
@@ -326,17 +327,13 @@ fn check_roles(
 ) -> Result<(), Error> {
     let Some(last) = formats.last() else { return Ok(()) };
     let lacks = |role| options.iter().all(|option| option.role != role);
-    let message = match is_question(kind) {
+    let message = match kind.is_question() {
         true if lacks(Role::Yes) => msg!("yes-option-missing"),
         true if lacks(Role::No) => msg!("no-option-missing"),
         false if lacks(Role::Contender) && lacks(Role::WriteIn) => msg!("nobody-electable"),
         _ => return Ok(()),
     };
     Err(file.invalid(&last.id, message))
-}
-
-fn is_question(kind: &ContestKind) -> bool {
-    matches!(kind, ContestKind::Referendum { .. } | ContestKind::Custom(CustomRule::Question { .. }))
 }
 
 fn read_round(file: &ElectionFile, format: &ContestFormat) -> Result<Round, Error> {

@@ -54,6 +54,7 @@ use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::commission::Commission;
 use saylau_tally::election::{BallotOption, Contest, Election, Region};
 use saylau_tally::finding::{Acceptance, Place};
+use saylau_tally::law::Release;
 use saylau_tally::outcome::RecordedDecision;
 use saylau_tally::text::{Id, Text, is_control};
 use toml::Spanned;
@@ -177,6 +178,8 @@ pub enum Constituencies {
 pub struct ElectionFile {
     text: TomlText,
     extra: OnceLock<ExtraSettings>,
+    /// The earlier release whose editions of the law apply, if the file is read to verify one of its results.
+    pub release: Option<Release>,
 }
 
 impl std::ops::Deref for ElectionFile {
@@ -195,7 +198,7 @@ impl ElectionFile {
 
     /// Like [`new`](Self::new), but for a file with another name, such as a profile.
     pub fn named(name: &str, content: &[u8]) -> Result<Self, Error> {
-        TomlText::new(name, content).map(|text| Self { text, extra: OnceLock::new() })
+        TomlText::new(name, content).map(|text| Self { text, extra: OnceLock::new(), release: None })
     }
 
     /// Returns the settings that are not in [`Settings`]. They are empty until [`settings`](Self::settings) has been

@@ -93,6 +93,8 @@ pub struct Cases {
 pub struct Row {
     act: Act,
     article: String,
+    /// The number in translations that skip a repealed paragraph.
+    pub alias: Option<String>,
     /// Other articles of the act that the rule rests on.
     #[serde(default)]
     pub also: Vec<String>,
@@ -205,7 +207,7 @@ pub fn find(asked: &str) -> Vec<&'static Row> {
     let belongs = |article: &String| {
         article.strip_prefix(wanted.as_str()).is_some_and(|rest| rest.is_empty() || rest.starts_with('('))
     };
-    let rests_on = |row: &&Row| std::iter::once(&row.article).chain(&row.also).any(belongs);
+    let rests_on = |row: &&Row| std::iter::once(&row.article).chain(&row.also).chain(&row.alias).any(belongs);
     rows().filter(rests_on).collect()
 }
 
@@ -268,7 +270,8 @@ the numbers in force; `--sources` adds the texts behind them, the code and the t
 
 - `text`: the text of the law was read in the wording of the day.
 - `inferred`: it follows from earlier and later texts or from official results. It decides, and the source says what it rests on.
-- `recalled`: it was compared with no text. It decides nothing: what hangs on it is asked for, or is a finding.
+
+The texts come from an unofficial copy of the state portal. Each value of a parameter holds from its day until the next one's.
 ";
 
 /// Writes every value of every parameter with its date and source, in the order of the data files.

@@ -262,7 +262,7 @@ fn missing_preconditions_are_requested_with_article() {
         (Motion::MajilisAgreement, &["61(5)"]),
         (Motion::MajilisObjection, &["61(5)"]),
         (Motion::ConstitutionalLaw, &["62(6)"]),
-        (Motion::ConstitutionAmendment, &["48(1)", "53(1)", "62(6)"]),
+        (Motion::ConstitutionAmendment, &["48(2)", "53(1)", "62(6)"]),
         (Motion::ReferendumRefusalOverride, &["91(1)", "62(6)"]),
         (Motion::ObjectionsOverride, &["53(3)"]),
         (Motion::Delegation, &["53(4)", "53(4)"]),
@@ -458,7 +458,7 @@ fn delegation_lasts_at_most_one_year() {
 fn acting_president_cannot_initiate_amendment() {
     let (outcome, articles) =
         under(Motion::ConstitutionAmendment, |facts| facts.proposed_by = Some(Proposer::ActingPresident));
-    assert_eq!((outcome, articles), (VoteOutcome::Inadmissible, vec!["48(1)".to_owned(), "53(1)".to_owned()]));
+    assert_eq!((outcome, articles), (VoteOutcome::Inadmissible, vec!["48(2)".to_owned(), "53(1)".to_owned()]));
     let touched = |facts: &mut Facts| facts.touches_unchangeable = Some(true);
     assert_eq!(under(Motion::ConstitutionAmendment, touched), refused("91(2)"));
 }

@@ -390,7 +390,7 @@ fn acting_president_cannot_start_amendment() {
     let mut course = CaseRunner::<Amendment>::new();
     assert_eq!(
         then(&mut course, AmendmentEvent::PresidentsInitiative, date(2005, 1, 10), &by(Proposer::ActingPresident)),
-        refused("condition-not-acting-president", "48(1)")
+        refused("condition-not-acting-president", "48(2)")
     );
 }
 

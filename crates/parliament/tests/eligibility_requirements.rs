@@ -40,6 +40,10 @@ fn somebody() -> Person {
         judge_examination: Some(true),
         other_citizenship: Some(false),
         terms_in_row: Some(0),
+        first_president: Some(false),
+        single_term_used: Some(false),
+        public_service: Some(Service { years: 30, months: 0 }),
+        corruption: Some(false),
         incapable: Some(false),
         confined: Some(false),
         conviction: Some(false),
@@ -137,11 +141,39 @@ fn foreigners_incapable_prisoners_and_convicted_are_ineligible() {
 }
 
 #[test]
-fn conviction_matters_only_since_2004() {
-    let mut person = somebody();
-    person.conviction = Some(true);
-    assert_eq!(examine(&person, Office::Majilis, date(2004, 4, 13)).verdict, Verdict::Eligible);
-    assert_eq!(examine(&person, Office::Majilis, date(2004, 4, 14)).verdict, Verdict::NotEligible);
+fn conviction_always_bars_and_corruption_since_2009() {
+    let verdict = |person: &Person, day| examine(person, Office::Majilis, day).verdict;
+    assert_eq!(verdict(&Person { conviction: Some(true), ..somebody() }, date(1998, 10, 7)), Verdict::NotEligible);
+    let corrupt = Person { corruption: Some(true), ..somebody() };
+    assert_eq!(verdict(&corrupt, date(2009, 2, 8)), Verdict::Eligible);
+    assert_eq!(verdict(&corrupt, date(2009, 2, 9)), Verdict::NotEligible);
+    let unknown = examine(&Person { corruption: None, ..somebody() }, Office::Majilis, date(2009, 2, 9));
+    assert_eq!((unknown.verdict, unknown.flags[0].key.as_str()), (Verdict::Eligible, "corruption-not-known"));
+}
+
+#[test]
+fn residence_must_be_the_most_recent_since_2007() {
+    let returned = Person { resident_since: Some(date(2000, 1, 1)), ..somebody() };
+    for office in [Office::President, Office::Senate, Office::Majilis] {
+        assert_eq!(examine(&returned, office, date(2007, 5, 20)).verdict, Verdict::Eligible);
+        assert_eq!(examine(&returned, office, date(2007, 5, 21)).verdict, Verdict::NotEligible);
+    }
+    assert_eq!(examine(&returned, Office::Majilis, date(2009, 12, 31)).verdict, Verdict::NotEligible);
+    assert_eq!(examine(&returned, Office::Majilis, date(2010, 1, 1)).verdict, Verdict::Eligible);
+}
+
+#[test]
+fn requirements_of_a_president_begin_on_their_days() {
+    let cases = [
+        (Person { higher_education: Some(false), ..somebody() }, date(2017, 3, 10)),
+        (Person { public_service: Some(Service { years: 4, months: 11 }), ..somebody() }, date(2017, 6, 15)),
+        (Person { terms_in_row: Some(3), first_president: Some(true), ..somebody() }, date(2022, 6, 8)),
+        (Person { single_term_used: Some(true), ..somebody() }, date(2022, 9, 17)),
+    ];
+    for (person, day) in cases {
+        assert_eq!(examine(&person, Office::President, day.yesterday().unwrap()).verdict, Verdict::Eligible, "{day}");
+        assert_eq!(examine(&person, Office::President, day).verdict, Verdict::NotEligible, "{day}");
+    }
 }
 
 #[test]
@@ -288,11 +320,10 @@ fn unimplemented_wording_gives_no_verdict() {
     let on = |office, day| examine(&somebody(), office, day).verdict;
     assert_eq!(on(Office::President, date(1998, 10, 6)), Verdict::WordingNotHeld);
     assert_eq!(on(Office::President, date(1998, 10, 7)), Verdict::Eligible);
-    assert_eq!(on(Office::Majilis, date(2007, 5, 20)), Verdict::Eligible);
-    assert_eq!(on(Office::Majilis, date(2007, 5, 21)), Verdict::WordingNotHeld);
+    assert_eq!(on(Office::Majilis, date(2026, 7, 1)), Verdict::Eligible);
     assert_eq!(on(Office::Senate, date(2026, 6, 30)), Verdict::Eligible);
     assert_eq!(on(Office::Senate, date(2026, 7, 1)), Verdict::WordingNotHeld);
-    assert_eq!(examine_voter(&somebody(), date(2026, 7, 1)).verdict, Verdict::WordingNotHeld);
+    assert_eq!(examine_voter(&somebody(), date(1998, 10, 6)).verdict, Verdict::WordingNotHeld);
 }
 
 /// Returns the articles flagged for a person with these offices.

@@ -164,7 +164,7 @@ fn finds_by_article_or_paragraph() {
     assert_eq!(articles(" Art. 51 (5) "), ["Constitution, Art. 51(5)"]);
     assert_eq!(articles("51"), [1, 2, 3, 4, 5].map(|paragraph| format!("Constitution, Art. 51({paragraph})")));
     assert_eq!(articles("97-1"), ["Law on Elections, Art. 97-1", "Law on Elections, Art. 97-1(5)"]);
-    assert_eq!(articles("97"), ["Constitution, Art. 71(1)", "Law on Elections, Art. 97"]);
+    assert_eq!(articles("97"), ["Constitution, Art. 71(1)", "Law on Elections, Art. 63", "Law on Elections, Art. 97"]);
     assert_eq!(articles("51.5"), articles("51(5)"));
     assert!(articles("5").is_empty() && articles("").is_empty() && articles("200").is_empty());
 }
@@ -238,7 +238,7 @@ fn every_cited_article_is_indexed() {
 fn finds_by_related_article() {
     let found = find("62(3)");
     assert_eq!(found.iter().map(|row| row.citation().article).collect::<Vec<_>>(), ["53(1)"]);
-    assert_eq!(found[0].citations(), ["53(1)", "62(3)", "62(6)", "91(2)"].map(Citation::constitution));
+    assert_eq!(found[0].citations(), ["53(1)", "48(2)", "62(3)", "62(6)", "91(2)"].map(Citation::constitution));
     for row in rows() {
         for article in &row.also {
             assert!(find(article).contains(&row), "{article}");

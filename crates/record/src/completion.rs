@@ -2,19 +2,16 @@
 
 use std::mem::discriminant;
 
-use jiff::civil::{Date, date};
+use jiff::civil::Date;
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::election::{Constituency, Contest, ContestKind, Election};
-use saylau_tally::law::{Citation, ContestResult};
+use saylau_tally::law::{Citation, ContestResult, Edition, last_day_for_by_election};
 use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::text::{Id, Text};
 use serde::{Deserialize, Serialize};
 
 use crate::record::Record;
 use crate::{digest, reading};
-
-/// The first day of the earliest available wording of the Law on Elections.
-const LAW_KNOWN_FROM: Date = date(2004, 4, 14);
 
 /// The result of an earlier election whose seats this election fills.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -54,7 +51,23 @@ impl Completed {
         Ok(Self { title, date, sha256: digest::sha256(bytes), by_election })
     }
 
-    /// Returns the article that calls this election, if its text is available.
+    /// Checks that a by-election is not held too late in the term. An edition of an earlier release has no such limit.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error that names the last day.
+    pub fn check_day(&self, election: &Election, edition: &Edition) -> Result<(), Message> {
+        let contests = election.contests.iter().filter(|_| self.by_election && edition.release().is_none());
+        let last = contests.filter_map(|contest| last_day_for_by_election(&contest.kind, self.date, edition)).min();
+        match last.zip(self.citation(election)) {
+            Some((last, citation)) if election.date > last => {
+                Err(msg!("by-election-too-late", date = self.date, last, article = citation.article.to_string()))
+            }
+            _ => Ok(()),
+        }
+    }
+
+    /// Returns the article that calls this election, if any.
     pub fn citation(&self, election: &Election) -> Option<Citation> {
         let article = match (&election.contests.first()?.kind, self.by_election) {
             (ContestKind::President, false) => "64",
@@ -63,10 +76,11 @@ impl Completed {
             (ContestKind::MajilisConstituency | ContestKind::MajilisList, false) => "96",
             (ContestKind::MajilisConstituency, true) => "99",
             (ContestKind::Maslikhat { .. }, false) => "110",
+            (ContestKind::Maslikhat { .. }, true) => "113",
             (ContestKind::Akim, false) => "113-9",
             _ => return None,
         };
-        (election.date >= LAW_KNOWN_FROM).then(|| Citation::elections(article))
+        Some(Citation::elections(article))
     }
 }
 
@@ -114,7 +128,7 @@ impl Record {
             other.first_round().is_none()
                 && discriminant(&other.kind) == discriminant(&contest.kind)
                 && other.may_have_lists() == contest.may_have_lists()
-                && !matches!(other.kind, ContestKind::Referendum { .. })
+                && !matches!(other.kind, ContestKind::Referendum { .. } | ContestKind::Recall)
         };
         let mut seats: Vec<(&Id, &Outcome)> = (self.election.contests.iter().filter(is_same_office))
             .filter_map(|other| {

@@ -19,7 +19,7 @@ impl Record {
 /// Checks that the recorded deputies follow from the candidate lists and the seats won.
 pub(crate) fn validate(record: &Record) -> Option<Difference> {
     let lists = if record.provisional { &[][..] } else { &record.lists };
-    let expected = ListDeputies::all(&record.election, record.edition.in_force_from, &record.results, lists);
+    let expected = ListDeputies::all(&record.election, record.edition.law()?, &record.results, lists);
     let is_recorded = |due: &ListDeputies| {
         // Another release may not have supported this seating rule, and so named no deputies.
         let found = record.deputies_of(&due.contest, &due.constituency, &due.option);

@@ -196,7 +196,7 @@ pub struct Edition {
     pub parameters: Vec<Parameter>,
     /// The SHA-256 digest of the canonical JSON of `parameters`.
     pub sha256: String,
-    /// The earlier release that wrote the record, if [`law::Edition::former`] applies.
+    /// The earlier release that wrote the record, if it applied the law differently.
     #[serde(skip)]
     release: Option<law::Release>,
 }
@@ -204,10 +204,7 @@ pub struct Edition {
 impl Edition {
     /// Returns the built-in edition with this name, as the release that wrote the record applied it.
     pub fn law(&self) -> Option<&'static law::Edition> {
-        match self.release {
-            Some(release) => law::Edition::former(&self.name, release),
-            None => law::Edition::named(&self.name),
-        }
+        law::Edition::released_as(&self.name, self.release)
     }
 
     /// Converts a built-in edition to its stored form and computes the digest of its parameters.
@@ -306,8 +303,18 @@ impl Record {
     /// Returns `true` if the result is hypothetical, because it applies an edition of the law that was not in force on
     /// polling day.
     pub fn is_what_if(&self) -> bool {
-        let in_force = law::Edition::on(self.election.date).map(law::Edition::name);
-        !self.is_all_custom() && in_force != Some(self.edition.name.as_str())
+        !self.is_all_custom() && self.edition_in_force().map(law::Edition::name) != Some(self.edition.name.as_str())
+    }
+
+    /// Returns the edition in force on polling day, as the release that wrote the record had it.
+    pub fn edition_in_force(&self) -> Option<&'static law::Edition> {
+        law::Edition::released_on(self.election.date, self.edition.release)
+    }
+
+    /// Returns this release's edition for the election: the one in force, unless the result applies another.
+    pub fn edition_today(&self) -> Option<&'static law::Edition> {
+        let in_force = law::Edition::on(self.election.date).filter(|_| !self.is_what_if());
+        in_force.or_else(|| law::Edition::named(&self.edition.name))
     }
 
     /// Returns `true` if the result can never be signed: it is provisional, or applies an edition of the law that is

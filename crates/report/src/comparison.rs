@@ -280,9 +280,12 @@ fn compare_figures(
 /// covered by the record's digests.
 fn differing_fields(a: &Record, b: &Record) -> Result<Vec<String>, Error> {
     let value = |record: &Record| serde_json::to_value(record).map_err(render_error("record.json"));
+    // Releases may describe the same law differently.
+    let is_same_law = a.program != b.program && a.edition_today() == b.edition_today();
     let (a, b) = (value(a)?, value(b)?);
     let names: BTreeSet<&String> = [&a, &b].into_iter().filter_map(Value::as_object).flat_map(Map::keys).collect();
-    Ok(names.into_iter().filter(|name| *name != "program" && a.get(name) != b.get(name)).cloned().collect())
+    let is_ignored = |name: &str| name == "program" || (name == "edition" && is_same_law);
+    Ok(names.into_iter().filter(|name| !is_ignored(name) && a.get(name) != b.get(name)).cloned().collect())
 }
 
 /// Returns the keys of both maps, in order.

@@ -145,12 +145,10 @@ impl Documents {
         let mut late_findings = secrecy_findings(certification, &counts)?;
         late_findings.extend(rare_path_findings(certification, &sums));
         let lists = if certification.provisional { &[] } else { certification.lists };
-        let deputies = ListDeputies::all(
-            certification.election,
-            certification.edition.in_force_from,
-            certification.results,
-            lists,
-        );
+        let deputies = certification
+            .edition
+            .law()
+            .map_or_default(|edition| ListDeputies::all(certification.election, edition, certification.results, lists));
         late_findings
             .extend(deputies.iter().map(ListDeputies::finding).filter(|finding| finding.severity > Severity::Note));
         let parts = parts::publish(certification.parts, &merged);

@@ -218,7 +218,7 @@ pub enum ContestKind {
     Akim,
     /// One question of a republican referendum (Art. 91).
     Referendum {
-        /// Whether the question amends the Constitution, which has stricter requirements since 2008. `None` if
+        /// Whether the question amends the Constitution, which has stricter requirements since 2007. `None` if
         /// unspecified.
         #[serde(default, skip_serializing_if = "Option::is_none")]
         amends_constitution: Option<bool>,
@@ -226,8 +226,17 @@ pub enum ContestKind {
         #[serde(default, skip_serializing_if = "Option::is_none")]
         announced_regions: Option<AnnouncedRegions>,
     },
+    /// The recall of the deputy for one constituency (Law on Elections, Art. 113-16).
+    Recall,
     /// A contest under an explicitly specified rule, for any country.
     Custom(CustomRule),
+}
+
+impl ContestKind {
+    /// Returns `true` if the voters answer yes or no.
+    pub fn is_question(&self) -> bool {
+        matches!(self, Self::Referendum { .. } | Self::Recall | Self::Custom(CustomRule::Question { .. }))
+    }
 }
 
 /// The level of an administrative-territorial unit.

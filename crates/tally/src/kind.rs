@@ -34,6 +34,8 @@ pub enum Kind {
     Majilis,
     /// The akim of a district, town or village.
     Akim,
+    /// The recall of the deputy for one constituency.
+    Recall,
 }
 
 impl Kind {
@@ -48,6 +50,7 @@ impl Kind {
         Self::Maslikhat,
         Self::Akim,
         Self::Referendum,
+        Self::Recall,
         Self::Custom,
     ];
 
@@ -63,7 +66,12 @@ impl Kind {
 
     /// Returns `true` if the law sets a quorum for it.
     pub fn has_quorum(self) -> bool {
-        matches!(self, Self::Senate | Self::Referendum)
+        matches!(self, Self::Senate | Self::Referendum | Self::Recall)
+    }
+
+    /// Returns `true` if the voters answer yes or no.
+    pub fn is_question(self) -> bool {
+        matches!(self, Self::Referendum | Self::Recall)
     }
 
     /// Returns the name on the command line and in `election.toml`.
@@ -81,6 +89,7 @@ impl Kind {
             Self::MaslikhatByElection => "maslikhat-by-election",
             Self::Akim => "akim",
             Self::Referendum => "referendum",
+            Self::Recall => "recall",
             Self::Custom => "custom",
         }
     }

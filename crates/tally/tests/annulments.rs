@@ -42,18 +42,19 @@ fn decide(poll: &Poll, sums: &ContestSums, annulment: Annulment) -> Determinatio
 #[test]
 fn law_says_where_voting_is_repeated() {
     use ContestKind::{MajilisConstituency, MajilisList, President, Senate};
-    use RepeatVoting::{Allowed, Excluded, Required, Unstated};
+    use RepeatVoting::{Excluded, Required, Unstated};
     let cases = [
         (President, Area::Station, date(2005, 12, 4), "68(3)", Required),
-        (President, Area::Station, date(1999, 1, 10), "12", Unstated),
+        (President, Area::Station, date(1999, 1, 10), "68(3)", Required),
+        (President, Area::Station, date(2027, 1, 10), "44(1-1)", Unstated),
         (Senate, Area::Constituency, date(2005, 8, 19), "82(2)", Excluded),
         (MajilisList, Area::Region, date(2004, 9, 19), "12", Unstated),
         (MajilisList, Area::Region, date(2007, 8, 18), "95", Required),
         (MajilisList, Area::Station, date(2023, 3, 19), "12", Unstated),
-        (MajilisList, Area::Station, date(2026, 8, 23), "95", Required),
-        (MajilisConstituency, Area::Constituency, date(1999, 10, 10), "12", Unstated),
+        (MajilisList, Area::Station, date(2026, 8, 23), "44(1-1)", Unstated),
+        (MajilisConstituency, Area::Constituency, date(1999, 10, 10), "98(2)", Excluded),
         (MajilisConstituency, Area::Constituency, date(2004, 9, 19), "98(2)", Excluded),
-        (MajilisConstituency, Area::Constituency, date(2023, 3, 19), "95", Allowed),
+        (MajilisConstituency, Area::Constituency, date(2023, 3, 19), "95(1)", Unstated),
     ];
     for (kind, area, day, article, rule) in cases {
         let (citation, found) = annulment_rule(&kind, area, Edition::on(day).unwrap());

@@ -49,7 +49,7 @@ fn outcomes(
     decisions: &[RecordedDecision],
 ) -> Result<Vec<Vec<(String, Outcome)>>, Error> {
     let (contests, sums): (Vec<Contest>, Vec<ContestSums>) = contests.into_iter().unzip();
-    let results = law::decide_election(&election(contests), &sums, decisions, edition("1998"))?;
+    let results = law::decide_election(&election(contests), &sums, decisions, edition("2004"))?;
     results.iter().flat_map(|result| &result.determinations).for_each(assert_steps_are_listed);
     let named = |result: law::ContestResult| {
         result
@@ -100,11 +100,7 @@ fn withdrawal_must_match_its_constituency() {
         Round::Second { follows: id("first"), dropped_out }
     };
     let votes: [(&str, Votes); 1] = [("9", &[("a", 3), ("c", 4)])];
-    // The 1999 text on replacing a candidate is not available, so a ruling decides.
-    let mut ruling =
-        decision("second", QuestionKind::Reading, &["next-by-votes", "nobody-replaces"], &["next-by-votes"]);
-    ruling.constituency = id("9");
-    let results = outcomes(vec![first(), contest("second", round_without("9", "b"), &votes)], &[ruling]).unwrap();
+    let results = outcomes(vec![first(), contest("second", round_without("9", "b"), &votes)], &[]).unwrap();
     assert_eq!(results[1], [("9".to_owned(), elected(&["c"]))]);
     let error = outcomes(vec![first(), contest("second", round_without("10", "b"), &votes)], &[]).unwrap_err();
     assert!(matches!(error, Error::DropOutUnknown { .. }), "{error}");

@@ -11,12 +11,8 @@ use saylau_tally::share::{Ratio, Threshold};
 
 #[test]
 fn rejects_kind_unknown_to_edition() {
-    let unknown: [(ContestKind, &str); 4] = [
-        (Senate, "2026-07-01"),
-        (MajilisConstituency, "2012-01-15"),
-        (MajilisConstituency, "2026"),
-        (crate::polls::REFERENDUM, "2026"),
-    ];
+    let unknown: [(ContestKind, &str); 3] =
+        [(Senate, "2026-07-01"), (MajilisConstituency, "2012-01-15"), (MajilisConstituency, "2026")];
     for (kind, day) in unknown {
         let error = poll(kind, &[("a", 1), ("b", 2)]).decide(day).unwrap_err();
         assert!(matches!(&error, Error::KindUnknown { .. }), "{error}");
@@ -26,11 +22,12 @@ fn rejects_kind_unknown_to_edition() {
 
 #[test]
 fn rejects_interpretation_by_lot() {
-    let mut maslikhat = poll(MASLIKHAT, &[("a", 40), ("b", 35), ("c", 25)]);
-    maslikhat = maslikhat.with_decision(QuestionKind::Reading, &["most-votes", "more-than-half"], &["most-votes"]);
-    assert!(maslikhat.decide("1998").is_ok());
+    let mut maslikhat =
+        poll(MASLIKHAT, &[("a", 40), ("b", 35), ("against-all", 25)]).account(saylau_tally::count::Account::Invalid, 0);
+    maslikhat = maslikhat.with_decision(QuestionKind::Reading, &["runoff", "repeat-election"], &["runoff"]);
+    assert!(maslikhat.decide("1999").is_ok());
     maslikhat.decisions[0].by = DecisionKind::Lot;
-    assert!(matches!(maslikhat.decide("1998").unwrap_err(), Error::ReadingByLot { .. }));
+    assert!(matches!(maslikhat.decide("1999").unwrap_err(), Error::ReadingByLot { .. }));
 }
 
 #[test]

@@ -1,9 +1,9 @@
 //! Tests for maslikhats, which use constituencies, party lists or both, depending on the date and level.
 
-use crate::polls::{MASLIKHAT, Poll, elected, keys, poll, runoff, seats, second_round, unresolved};
+use crate::polls::{MASLIKHAT, Poll, edition, elected, keys, poll, runoff, seats, second_round, unresolved};
 use saylau_tally::count::Account::InBoxes;
 use saylau_tally::election::{ContestKind, FilledBy, Level};
-use saylau_tally::law::Error;
+use saylau_tally::law::{Error, last_day_for_by_election};
 use saylau_tally::outcome::{Outcome, QuestionKind};
 
 fn maslikhat(level: Option<Level>, by: Option<FilledBy>, votes: &[(&str, u64)]) -> Poll {
@@ -63,17 +63,30 @@ fn constituencies_use_plurality_from_2004() {
 }
 
 #[test]
-fn plurality_needs_ruling_before_2004() {
+fn majority_is_needed_before_2004() {
     let votes = |a, b| poll(MASLIKHAT, &[("a", a), ("b", b), ("c", 10)]).account(InBoxes, 100);
-    assert_eq!(votes(51, 39).outcome("1998"), elected(&["a"]));
-    let readings = ["most-votes", "more-than-half"];
-    assert_eq!(votes(50, 40).outcome("1998"), unresolved(QuestionKind::Reading, &readings, 1));
-    let with_ruling =
-        |reading| votes(50, 40).with_decision(QuestionKind::Reading, &readings, &[reading]).outcome("1998");
-    assert_eq!((with_ruling("most-votes"), with_ruling("more-than-half")), (elected(&["a"]), runoff("a", "b")));
-    let first = votes(50, 40).with_decision(QuestionKind::Reading, &readings, &["more-than-half"]);
-    let second = poll(MASLIKHAT, &[("a", 30), ("b", 31)]);
-    assert_eq!(second_round(&first, &second, &[], "1998").unwrap().outcome, elected(&["b"]));
+    assert_eq!(votes(51, 39).outcome("2003-09-20"), elected(&["a"]));
+    assert_eq!(votes(50, 40).outcome("2003-09-20"), runoff("a", "b"));
+    let second = |b| second_round(&votes(50, 40), &poll(MASLIKHAT, &[("a", 30), ("b", b)]), &[], "2003-09-20");
+    assert_eq!(second(31).unwrap().outcome, elected(&["b"]));
+    assert_eq!(second(30).unwrap().outcome, unresolved(QuestionKind::Winner, &["a", "b"], 1));
+}
+
+#[test]
+fn two_candidates_without_a_majority_need_a_ruling_before_2004() {
+    let votes = || poll(MASLIKHAT, &[("a", 50), ("b", 40)]).account(InBoxes, 100);
+    let readings = ["runoff", "repeat-election"];
+    assert_eq!(votes().outcome("1999"), unresolved(QuestionKind::Reading, &readings, 1));
+    let ruled =
+        readings.map(|reading| votes().with_decision(QuestionKind::Reading, &readings, &[reading]).outcome("1999"));
+    assert_eq!(ruled, [runoff("a", "b"), Outcome::RepeatElection]);
+}
+
+#[test]
+fn lists_begin_in_2019() {
+    let votes = maslikhat(None, None, &[("a", 450), ("b", 300), ("c", 250)]);
+    assert_eq!(votes.outcome("2018-12-31"), elected(&["a"]));
+    assert_eq!(votes.outcome("2019-01-01"), unresolved(QuestionKind::MissingFigure, &["by"], 1));
 }
 
 #[test]
@@ -97,7 +110,7 @@ fn tie_leads_to_runoff_since_2023() {
 #[test]
 fn by_election_keeps_constituency_rule() {
     let votes = &[("a", 450), ("b", 300), ("c", 250)];
-    let filled_by = |by| maslikhat(Some(Level::Region), by, votes).decide("2018-10-28").unwrap();
+    let filled_by = |by| maslikhat(Some(Level::Region), by, votes).decide("2019-10-27").unwrap();
     let won = filled_by(Some(FilledBy::ByElection));
     assert_eq!((won.outcome, keys(&won.flags)), (elected(&["a"]), vec!["filled-as-before"]));
     for method in [None, Some(FilledBy::Constituencies)] {
@@ -111,4 +124,17 @@ fn by_election_keeps_constituency_rule() {
 #[test]
 fn zero_votes_elect_nobody() {
     assert_eq!(poll(MASLIKHAT, &[("a", 0), ("b", 0), ("c", 0)]).outcome("2023-03-19"), Outcome::NotElected);
+}
+
+#[test]
+fn by_election_ends_a_year_before_the_term() {
+    let last = |kind, elected: &str, day| {
+        last_day_for_by_election(&kind, elected.parse().unwrap(), edition(day)).map(|last| last.to_string())
+    };
+    assert_eq!(last(MASLIKHAT, "2023-03-19", "2026-10-25").unwrap(), "2027-03-19");
+    assert_eq!(last(MASLIKHAT, "2003-09-20", "2005-10-30").unwrap(), "2006-09-20");
+    assert_eq!(last(ContestKind::Senate, "2017-06-28", "2019-10-27").unwrap(), "2022-06-28");
+    // The limit was on the day of the vacancy.
+    assert_eq!(last(MASLIKHAT, "1999-10-10", "2002-10-27").unwrap(), "2003-10-10");
+    assert_eq!(last(ContestKind::Akim, "2023-11-05", "2026-10-25"), None);
 }

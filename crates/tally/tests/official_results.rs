@@ -174,5 +174,5 @@ fn referendum_2022_needs_regional_figures() {
 
 #[test]
 fn edition_by_name_matches_edition_by_date() {
-    assert_eq!(edition("1998"), Edition::on(date(1999, 10, 10)).unwrap());
+    assert_eq!(edition("1998"), Edition::on(date(1999, 1, 10)).unwrap());
 }

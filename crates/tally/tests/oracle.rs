@@ -112,7 +112,7 @@ pub(super) enum Round {
     SoleCandidate,
 }
 
-/// Decides a first round by Art. 41(4): more than fifty per cent of those who took part wins, and otherwise the top two
+/// Decides a first round by Art. 41(5): more than fifty per cent of those who took part wins, and otherwise the top two
 /// advance.
 pub(super) fn first_round(votes: &[u64], took_part: u64) -> Round {
     if took_part == 0 {

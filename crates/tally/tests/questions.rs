@@ -3,7 +3,7 @@
 use crate::polls::{Poll, assert_steps_are_listed, edition, id, keys, poll, unresolved};
 use saylau_tally::count::Account::{InBoxes, Invalid, NotCounted, OnList};
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
-use saylau_tally::election::ContestKind::{Custom, Referendum};
+use saylau_tally::election::ContestKind::{Custom, Recall, Referendum};
 use saylau_tally::election::{AnnouncedRegions, Region, Round};
 use saylau_tally::law::{self, Case};
 use saylau_tally::outcome::{Determination, Outcome, QuestionKind};
@@ -171,4 +171,14 @@ fn custom_question_uses_its_own_quorum() {
     let referendum = |quorum| poll(rule(quorum), &[("yes", 30), ("no", 20)]).entitled(100);
     assert_eq!(referendum(None).outcome("1998"), Outcome::Adopted);
     assert_eq!(referendum(Some(Threshold::MAJORITY)).outcome("1998"), Outcome::NotValid);
+}
+
+#[test]
+fn recall_needs_a_third_of_the_voters_and_a_majority() {
+    let recall = |yes, no| poll(Recall, &[("yes", yes), ("no", no)]).account(Invalid, 7).account(OnList, 300);
+    // As in an election, invalid ballots are not among those who took part.
+    assert_eq!(recall(51, 49).outcome("2024-06-09"), Outcome::Adopted);
+    assert_eq!(recall(50, 50).outcome("2024-06-09"), Outcome::NotAdopted);
+    assert_eq!(recall(99, 0).outcome("2024-06-09"), Outcome::NotValid);
+    assert!(matches!(recall(51, 49).decide("2022-11-04"), Err(law::Error::NoRecall { .. })));
 }

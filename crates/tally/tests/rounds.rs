@@ -12,9 +12,6 @@ use saylau_tally::outcome::{Outcome, QuestionKind, Value};
 use saylau_tally::rules::{Base, CustomRule};
 use saylau_tally::share::Threshold;
 
-/// The interpretations of the rule for replacing a candidate who drops out of a second round.
-const REPLACEMENT_READINGS: [&str; 2] = ["next-by-votes", "nobody-replaces"];
-
 fn president(votes: &[(&str, u64)]) -> Poll {
     poll(President, votes)
 }
@@ -83,9 +80,8 @@ fn two_way_tie_flags_legal_conflict() {
         assert_eq!(determination.outcome, runoff("a", "b"));
         assert_eq!(keys(&determination.flags), ["two-candidates-conflict"]);
         assert_eq!(determination.flags[0].citation.article, article);
-        // The 1999 text of the Law on Elections is not available, so no conflict is known.
         let earlier = poll(kind, &[("a", 50), ("b", 50)]).account(Invalid, 0).decide("1998").unwrap();
-        assert_eq!((earlier.outcome, earlier.flags), (runoff("a", "b"), vec![]));
+        assert_eq!((earlier.outcome, earlier.flags), (determination.outcome, determination.flags));
     }
 }
 
@@ -132,7 +128,7 @@ fn against_all_cannot_win_runoff() {
 }
 
 #[test]
-fn tied_runoff_depends_on_edition() {
+fn tied_runoff_repeats_the_election() {
     for (kind, article) in [(President, "64(1)"), (MajilisConstituency, "96"), (Senate, "80")] {
         let votes = &[("a", 40), ("b", 35), ("c", 25)];
         let first = poll(kind.clone(), votes).account(Invalid, 0).entitled(100);
@@ -143,10 +139,9 @@ fn tied_runoff_depends_on_edition() {
         let nobody = poll(second.kind.clone(), &[("a", 0), ("b", 0)]).account(Invalid, 0);
         let outcome = second_round(&first, &nobody, &[], "2004").unwrap().outcome;
         assert_eq!(outcome, if second.kind == Senate { Outcome::NotValid } else { Outcome::RepeatElection });
-        let open = second_round(&first, &second, &[], "1998").unwrap();
-        assert_eq!(open.outcome, unresolved(QuestionKind::Winner, &["a", "b"], 1));
-        let decided = second.with_decision(QuestionKind::Winner, &["a", "b"], &["b"]);
-        assert_eq!(second_round(&first, &decided, &[], "1998").unwrap().outcome, elected(&["b"]));
+        assert_eq!(second_round(&first, &second, &[], "1998").unwrap().outcome, Outcome::RepeatElection);
+        let ruled = second.with_decision(QuestionKind::Winner, &["a", "b"], &["b"]);
+        assert!(matches!(second_round(&first, &ruled, &[], "1998"), Err(Error::DecisionNotAsked { .. })));
     }
 }
 
@@ -163,13 +158,26 @@ fn next_candidate_replaces_withdrawn_one() {
 }
 
 #[test]
-fn replacement_needs_ruling_before_2004() {
+fn nobody_replaces_a_drop_out_before_2004() {
     let first = president(&[("a", 40), ("b", 35), ("c", 25)]).account(Invalid, 0);
     let second = president(&[("a", 20), ("c", 30)]).account(Invalid, 0);
-    let open = second_round(&first, &second, &["b"], "1998").unwrap();
-    assert_eq!(open.outcome, unresolved(QuestionKind::Reading, &REPLACEMENT_READINGS, 1));
-    let ruled = second.with_decision(QuestionKind::Reading, &REPLACEMENT_READINGS, &["next-by-votes"]);
-    assert_eq!(second_round(&first, &ruled, &["b"], "1998").unwrap().outcome, elected(&["c"]));
+    assert!(matches!(second_round(&first, &second, &["b"], "2004-04-14"), Err(Error::PairDiffers { .. })));
+    assert_eq!(second_round(&first, &second, &["b"], "2004-04-15").unwrap().outcome, elected(&["c"]));
+}
+
+#[test]
+fn runoff_needs_a_quorum_and_a_least_share_until_may_1999() {
+    for (kind, least) in [(MajilisConstituency, 40), (Senate, 40), (MASLIKHAT, 30)] {
+        let outcome = |votes, entitled, day| {
+            let first = poll(kind.clone(), &[("a", 80), ("b", 70), ("c", 40)]).account(Invalid, 0).entitled(entitled);
+            let second = poll(kind.clone(), &[("a", votes), ("b", 20), ("against-all", 80 - votes)]);
+            second_round(&first, &second.account(Invalid, 0), &[], day).unwrap().outcome
+        };
+        assert_eq!(outcome(least, 199, "1999-05-05"), elected(&["a"]));
+        assert_eq!(outcome(least - 1, 199, "1999-05-05"), Outcome::NotElected);
+        assert_eq!(outcome(least, 200, "1999-05-05"), Outcome::NotValid);
+        assert_eq!(outcome(least - 1, 199, "1999-05-06"), elected(&["a"]));
+    }
 }
 
 #[test]
@@ -178,13 +186,10 @@ fn unopposed_runoff_needs_majority_before_2004() {
         let first = poll(kind.clone(), &[("a", 40), ("b", 35), ("c", 25)]).account(Invalid, 0).entitled(100);
         let unopposed = |votes, against| {
             let second = poll(kind.clone(), &[("a", votes), ("against-all", against)]).account(Invalid, 5);
-            let second = second.with_decision(QuestionKind::Reading, &REPLACEMENT_READINGS, &["nobody-replaces"]);
             second_round(&first, &second, &["b"], "1998").unwrap()
         };
         assert_eq!((unopposed(50, 45).outcome, unopposed(51, 44).outcome), (Outcome::NotElected, elected(&["a"])));
-        assert!(keys(&unopposed(51, 44).flags).contains(&"alone-in-second-round"), "the inferred rule must be flagged");
     }
-    // There were no other candidates, so no ruling is needed.
     let first = president(&[("a", 50), ("b", 50)]).account(Invalid, 0);
     let second = president(&[("a", 51), ("against-all", 49)]).account(Invalid, 0);
     assert_eq!(second_round(&first, &second, &["b"], "1998").unwrap().outcome, elected(&["a"]));

@@ -34,9 +34,7 @@ fn half_of_electors_misses_quorum() {
     for name in ["1998", "2004"] {
         let determination = college(&[("a", 60), ("b", 40)], 0, 200).decide(name).unwrap();
         assert_eq!(determination.outcome, Outcome::NotValid);
-        let missed: &[&str] =
-            if name == "1998" { &["quorum-missed"] } else { &["quorum-missed", "repeated-within-two-months"] };
-        assert!(keys(&determination.steps).ends_with(missed), "{name}");
+        assert!(keys(&determination.steps).ends_with(&["quorum-missed", "repeated-within-two-months"]), "{name}");
         assert_eq!(college(&[("a", 61), ("b", 40)], 0, 200).outcome(name), elected(&["a"]));
     }
 }
@@ -47,9 +45,9 @@ fn electors_may_come_from_election_file() {
     assert_eq!(votes.clone().entitled(202).outcome("2004"), Outcome::NotValid);
     assert_eq!(votes.clone().entitled(201).outcome("2004"), elected(&["a"]));
     assert_eq!(votes.outcome("2004"), unresolved(QuestionKind::MissingFigure, &["on_list"], 1));
-    let twice = college(&[("a", 61), ("b", 40)], 0, 200).entitled(199).decide("1998").unwrap();
+    let twice = college(&[("a", 61), ("b", 40)], 0, 200).account(Present, 120).entitled(199).decide("1998").unwrap();
     assert_eq!(keys(&twice.flags), ["entitled-differs"]);
-    let once = college(&[("a", 61), ("b", 40)], 0, 200).entitled(200).decide("1998").unwrap();
+    let once = college(&[("a", 61), ("b", 40)], 0, 200).account(Present, 120).entitled(200).decide("1998").unwrap();
     assert_eq!(once.flags, [], "both sources agree");
 }
 
@@ -151,7 +149,7 @@ fn two_way_tie_depends_on_edition() {
 
 #[test]
 fn quorum_uses_stated_box_total() {
-    let votes = college(&[("a", 60), ("b", 40)], 0, 200).account(InBoxes, 101);
+    let votes = college(&[("a", 60), ("b", 40)], 0, 200).account(Present, 120).account(InBoxes, 101);
     let determination = votes.decide("1998").unwrap();
     assert_eq!(determination.outcome, elected(&["a"]));
     assert_eq!(keys(&determination.flags), ["base-depends"]);

@@ -13,6 +13,9 @@ const newArea = () => ({ name: "", candidates: "", stations: "" });
 /** What is typed into the form. Each area has a ballot paper of its own. */
 export const blank = { kind: "president", areas: [newArea()], hasAgainstAll: false, isSaved: true };
 
+/** @returns {boolean} */
+const isQuestion = () => ["referendum", "recall"].includes(blank.kind);
+
 /** The header of the areas, where this kind of election has several ballot papers. */
 const areaHeader = () => blank.kind === "senate" ? words().headers.region
   : blank.kind === "majilis-constituency" || (blank.kind === "maslikhat" && blank.areas.length > 1) ? words().headers.constituency : undefined;
@@ -36,14 +39,14 @@ async function saveBlank(notice) {
   const accounts = [on_list, in_boxes, invalid];
   const areas = areasShown().map(area => ({
     name: area.name.trim(),
-    names: blank.kind === "referendum" ? [yes, no] : entriesIn(area.candidates, /\n/),
+    names: isQuestion() ? [yes, no] : entriesIn(area.candidates, /\n/),
     stations: hasStations ? stationsIn(area.stations) : [""],
   }));
   const lists = [areas.map(({ name }) => name), ...areas.flatMap(({ names, stations }) => [names, stations])];
   const twice = lists.flatMap(list => list.toSorted().filter((one, at, sorted) => sorted[at + 1] === one));
   notice.textContent = twice.length > 0 ? w.listedTwice({ name: twice[0] }) : "";
   if (twice.length > 0) return;
-  const names = [...new Set([...areas.flatMap(area => area.names), ...blank.hasAgainstAll && blank.kind !== "referendum" ? [against] : []])];
+  const names = [...new Set([...areas.flatMap(area => area.names), ...blank.hasAgainstAll && !isQuestion() ? [against] : []])];
   const places = (/** @type {string} */ area, /** @type {string} */ one) => [...header ? [area] : [], ...hasStations ? [one] : []];
   const rows = areas.flatMap(area => area.stations.map(one =>
     [...places(area.name, one), ...accounts.map(() => ""), ...names.map(name => name === against || area.names.includes(name) ? "" : null)]));
@@ -71,7 +74,7 @@ function areaView(area, at) {
   };
   return h("div", { class: "area" },
     header && typedField("name", header),
-    blank.kind !== "referendum" && typedField("candidates", w.blankCandidates),
+    !isQuestion() && typedField("candidates", w.blankCandidates),
     blank.kind !== "senate" && typedField("stations", w.blankStations),
     at > 0 && button("×", () => changeBlank({ areas: blank.areas.toSpliced(at, 1) }), { class: "remove", "aria-label": w.remove(area) }));
 }
@@ -90,7 +93,7 @@ export function blankView() {
   return h("details", { id: "blank" }, h("summary", {}, w.blankTitle), h("p", { class: "aside" }, w.blankAbout),
     form(() => saveBlank(notice),
       field(w.fields.kind, menu(kinds.map(kind => [kind, labelOf(w.kinds, kind)]), blank.kind, kind => changeBlank({ kind }), { id: "blank-kind" })),
-      blank.kind !== "referendum" && h("label", { class: "tick" },
+      !isQuestion() && h("label", { class: "tick" },
         h("input", { id: "blank-against", type: "checkbox", checked: blank.hasAgainstAll, change: () => changeBlank({ hasAgainstAll: !blank.hasAgainstAll }) }), w.blankAgainst),
       areasShown().map(areaView),
       more && button(`+ ${more}`, () => changeBlank({ areas: [...blank.areas, newArea()] }), { id: "blank-more" }),

@@ -125,6 +125,7 @@ fn contest_format(contest: &Contest, has_kurultai: bool) -> ContestFormat {
         ContestKind::MajilisConstituency => Kind::MajilisConstituency,
         ContestKind::Senate => Kind::Senate,
         ContestKind::Akim => Kind::Akim,
+        ContestKind::Recall => Kind::Recall,
         ContestKind::Maslikhat { level, by } => {
             format.level = level.map(unspanned);
             match by {

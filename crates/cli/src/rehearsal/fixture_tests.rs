@@ -40,8 +40,7 @@ fn protocols_reproduce_historical_outcomes() {
     for folder in folders {
         let real = load(&folder, &Options::default()).unwrap();
         let rehearsal = rehearse(&real, &settings).unwrap();
-        let unexpected = rehearsal.findings.iter().find(|finding| finding.code != "law-not-available");
-        assert_eq!(unexpected, None, "{}", folder.display());
+        assert_eq!(rehearsal.findings.first(), None, "{}", folder.display());
         assert_eq!(outcomes(&rehearsal), outcomes(&real), "{}", folder.display());
     }
 }

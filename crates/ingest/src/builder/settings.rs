@@ -24,6 +24,7 @@ impl Import {
             ContestKind::MajilisConstituency => Kind::MajilisConstituency,
             ContestKind::Senate => Kind::Senate,
             ContestKind::Akim => Kind::Akim,
+            ContestKind::Recall => Kind::Recall,
             ContestKind::Referendum { announced_regions: None, .. } => Kind::Referendum,
             ContestKind::Referendum { .. } | ContestKind::Maslikhat { .. } => return Err(unsupported()),
             ContestKind::Custom(_) => Kind::Custom,

@@ -91,12 +91,12 @@ pub(crate) fn notice(sentence: &Message) -> Finding {
     message_finding(sentence, Severity::Warning).with_text("kind", "notice")
 }
 
-/// Reports that the Law on Elections in force on election day was not available in full. For a maslikhat this is a
+/// Reports that an earlier release lacked the Law on Elections of election day. For a maslikhat this is a
 /// warning, because the Constitution has no rule for electing it.
 fn unavailable_law(contest: &Contest, scope: &Scope) -> Option<Finding> {
     let edition = scope.edition().filter(|edition| !edition.knows_law_on_elections())?;
     match contest.kind {
-        ContestKind::Custom(_) | ContestKind::Referendum { .. } | ContestKind::Akim => None,
+        ContestKind::Custom(_) | ContestKind::Referendum { .. } | ContestKind::Akim | ContestKind::Recall => None,
         ContestKind::Maslikhat { .. } => Some(
             Finding::new(Code::RuleNotAvailable, Severity::Warning)
                 .with_text("article", &edition.maslikhat_seats().at.article),

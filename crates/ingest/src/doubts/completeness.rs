@@ -194,14 +194,17 @@ fn check_constituency_count(scope: &Scope, contest: usize, election: &Election) 
     })
 }
 
-/// Blocks first rounds with a single candidate. The law postpones such an election (Law on Elections, Art. 61, 76, 93, 113-7),
-/// so nobody may be declared elected before the commission has reviewed it.
+/// Blocks first rounds with a single candidate if the law postpones such an election (Law on Elections, Art. 61, 76, 93,
+/// 113-7). Releases up to 0.7 blocked them on any day.
 fn check_sole_candidates(scope: &Scope, contest: usize, election: &Election) -> Vec<Finding> {
     let Contest { id, kind, round, constituencies, .. } = &election.contests[contest];
-    let needs_rivals = matches!(
-        kind,
-        ContestKind::Akim | ContestKind::President | ContestKind::MajilisConstituency | ContestKind::Senate
-    );
+    let needs_rivals = match scope.edition().filter(|edition| edition.release().is_none()) {
+        Some(edition) => edition.postpones_sole_candidate(kind),
+        None => matches!(
+            kind,
+            ContestKind::Akim | ContestKind::President | ContestKind::MajilisConstituency | ContestKind::Senate
+        ),
+    };
     if !needs_rivals || *round != Round::First {
         return Vec::new();
     }

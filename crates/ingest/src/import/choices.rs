@@ -114,7 +114,7 @@ impl DraftChoices {
 
     /// Returns `true` if the vote is on a question with the answers yes and no.
     pub fn is_question(&self) -> bool {
-        self.kind == Kind::Referendum || self.rule == Some(Rule::Question)
+        self.kind.is_question() || self.rule == Some(Rule::Question)
     }
 
     /// Returns `true` if all votes are for party lists.
@@ -156,6 +156,7 @@ pub fn title_of(kind: Kind) -> Option<Message> {
             msg!("title-maslikhat")
         }
         Kind::Referendum => msg!("title-referendum"),
+        Kind::Recall => msg!("title-recall"),
         Kind::Custom => return None,
     })
 }

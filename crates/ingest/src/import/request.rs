@@ -79,7 +79,7 @@ impl<'a> Request<'a> {
 
     /// Returns the edition of the law that is named, or else the one in force on the day of voting.
     pub fn law(&self) -> Option<&'static Edition> {
-        self.edition.or_else(|| self.choices.date.and_then(Edition::on))
+        Edition::select(self.edition, self.choices.date)
     }
 
     /// Returns `true` if the law fills the seats both from party lists and in constituencies.

@@ -52,7 +52,7 @@ impl Editor<'_> {
         table.source.check_unused(&used.into_iter().flatten().collect::<Vec<_>>(), self.request)?;
         for (index, rows) in table.rows_by_list(&known)? {
             let (contest, paper, list) = known[index];
-            let seating = Seating::new(&contest.kind, self.edition().in_force_from());
+            let seating = self.edition().seating(&contest.kind);
             let keys = [("contest", &contest.id), ("constituency", &paper.id), ("option", &list.id)];
             let mut entry = Table::from_iter(keys.map(|(key, id)| (key, id.as_str())));
             entry.insert("names", value(table.names(&rows)?));

@@ -142,7 +142,7 @@ impl<'r> Editor<'r> {
     /// Returns the applicable edition of the law, or the earliest one if the election predates them all.
     fn edition(&self) -> &'static Edition {
         let election = &self.loaded.election;
-        let named = self.request.edition.or(election.named_edition());
+        let named = self.request.edition.map(|edition| edition.for_day(election.date)).or(election.named_edition());
         named.or_else(|| Edition::on(election.date)).unwrap_or(&Edition::all()[0])
     }
 

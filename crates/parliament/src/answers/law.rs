@@ -48,6 +48,9 @@ const END_OF_1995: Date = date(2026, 7, 1);
 fn rule(text: &mut String, row: &Row, view: LawView, words: &Words) {
     let citations: Vec<_> = row.citations().iter().map(|citation| citation::format(citation, words)).collect();
     put(text, &format!("{} [{}]", row.rule.get(view.language), citations.join("; ")));
+    if let Some(alias) = &row.alias {
+        put(text, &format!("  {}", tr!(words, "law-alias", alias = alias.as_str())));
+    }
     if let Some(motion) = row.motion() {
         put(text, &format!("  saylau vote LIST --motion {motion} --date DATE"));
     }
@@ -209,7 +212,13 @@ mod tests {
                 assert!(!text.contains(bare), "{}: {bare}", language.code());
             }
         }
-        assert!(shown(&all, "1998", false, Language::Kazakh).contains("41-бап 4-тармақ"));
-        assert!(shown(&all, "1998", false, Language::Russian).contains("ст. 41, п. 4"));
+        assert!(shown(&all, "1998", false, Language::Kazakh).contains("41-бап 5-тармақ"));
+        assert!(shown(&all, "1998", false, Language::Russian).contains("ст. 41, п. 5"));
+    }
+
+    #[test]
+    fn number_of_a_translation_finds_the_rule_and_is_explained() {
+        let text = shown(&find("41(4)"), "1998", false, Language::English);
+        assert!(text.contains("Art. 41(5)") && text.contains("Some translations number this 41(4)"), "{text}");
     }
 }

@@ -153,7 +153,7 @@ pub(crate) const NEW_CONSTITUTION: Date = date(2026, 7, 1);
 /// The start of the implemented wording of the Law on Elections, and the day of its next amendment.
 const ELECTIONS_2004: (Date, Date) = (date(2004, 4, 14), date(2005, 4, 15));
 /// The day from which Art. 95 of the Law on Elections orders repeat voting for the Majilis within one month.
-const REPEAT_VOTING_2023: Date = date(2023, 1, 1);
+const ELECTIONS_2023: Date = date(2023, 1, 1);
 /// The period of the implemented wording of the Law on the Referendum. The terms are the same in the 2004 and 2008
 /// wordings.
 const REFERENDUM: (Date, Date) = (date(2004, 4, 14), NEW_CONSTITUTION);
@@ -296,8 +296,12 @@ impl Matter {
 
     /// Returns the rule of a later implemented wording, if it governs an election on `voting_day`.
     pub(crate) fn later_rule(self, voting_day: Date) -> Option<Rule> {
-        (self == Self::MajilisRepeatVoting && voting_day >= REPEAT_VOTING_2023)
-            .then_some(Rule::Within(Fact::VotingDay, Length::Months(1)))
+        let length = match self {
+            Self::MajilisRepeatVoting => Length::Months(1),
+            Self::MajilisResult => Length::Days(10),
+            _ => return None,
+        };
+        (voting_day >= ELECTIONS_2023).then_some(Rule::Within(Fact::VotingDay, length))
     }
 
     /// Returns `true` if the provision ended with the Constitution of 1995 by `day`. Art. 96 of the Law on Elections

@@ -14,6 +14,7 @@ pub const STEPS: &[(&str, &[&str])] = &[
     ("citizenship-reached", &["years", "since", "complete", "on"]),
     ("citizenship-not-reached", &["years", "since", "complete", "on"]),
     ("residence-reached", &["years", "since", "complete", "on"]),
+    ("residence-not-reached", &["years", "since", "complete", "on"]),
     ("region-reached", &["years", "since", "complete", "on"]),
     ("region-not-reached", &["years", "since", "complete", "on"]),
     ("region-differs", &["region", "stands_in"]),
@@ -29,7 +30,7 @@ pub const STEPS: &[(&str, &[&str])] = &[
 pub const FLAGS: &[(&str, &[&str])] = &[
     ("birthday-on-the-day", &["years", "birth"]),
     ("leap-day-birthday", &["years", "birth"]),
-    ("president-since-2026", &[]),
+    ("corruption-not-known", &[]),
     ("other-citizenship", &[]),
     ("offices-not-known", &[]),
     ("office-to-give-up", &["office"]),

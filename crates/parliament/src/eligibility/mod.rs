@@ -1,4 +1,4 @@
-//! Eligibility to vote, stand for office and hold it (Art. 33, 41(2), 42(4), 51(4), 86(3) and the articles on
+//! Eligibility to vote, stand for office and hold it (Art. 33, 41(2), 42(5), 51(4), 86(3) and the articles on
 //! incompatible offices).
 //!
 //! [`examine`] checks a person against each requirement of the office on election day, and returns a step for each:
@@ -113,81 +113,100 @@ pub struct Examination {
 
 /// The day on which the 1998 amendments of the Constitution took effect.
 const AMENDMENTS_1998: Date = date(1998, 10, 7);
-/// The day of the Law on Elections that bars the registration of persons with a conviction.
-const ELECTIONS_2004: Date = date(2004, 4, 14);
-/// The day from which a deputy of the Majilis must have lived in Kazakhstan for ten years.
+/// The day from which the residence must be the most recent, also for Parliament.
 const AMENDMENTS_2007: Date = date(2007, 5, 21);
+/// The day of the Law on Elections that bars a person whom a court found guilty of corruption.
+const ELECTIONS_2009: Date = date(2009, 2, 9);
+/// The day from which a President needs higher education.
+const AMENDMENTS_2017: Date = date(2017, 3, 10);
+/// The day from which a President needs five years of public service.
+const ELECTIONS_2017: Date = date(2017, 6, 15);
+/// The day from which the Constitution has no exception for the First President.
+const AMENDMENTS_2022: Date = date(2022, 6, 8);
+/// The day from which a President is elected only once.
+const SINGLE_TERM: Date = date(2022, 9, 17);
 /// The day on which a new Constitution took effect.
 const NEW_CONSTITUTION: Date = date(2026, 7, 1);
 
-/// The known requirements since then: education, public service, and a single term.
-const PRESIDENT_SINCE_2026: Citation = Citation { act: Act::Constitution2026, article: Cow::Borrowed("43") };
+/// Cites the article `of_1995`, or from July 2026 the article `of_2026`.
+fn constitution(on: Date, of_1995: &'static str, of_2026: &'static str) -> Citation {
+    if on < NEW_CONSTITUTION {
+        Citation::constitution(of_1995)
+    } else {
+        Citation { act: Act::Constitution2026, article: Cow::Borrowed(of_2026) }
+    }
+}
 
-/// Returns an office's requirements on a day with their provisions, or `None` if the wording in force is not
-/// implemented.
-///
-/// The 1998 wording is implemented for all offices. The requirements for the Senate and the maslikhats were unchanged
-/// until the Constitution of 2026. Those for the President and the Majilis changed on 21 May 2007.
+/// Returns an office's requirements on a day with their provisions, or `None` before the 1998 wording and for the
+/// Senate after it was abolished. From July 2026, [`Office::Majilis`] stands for the Kurultai.
 pub fn requirements(office: Office, on: Date) -> Option<Vec<(Citation, Requirement)>> {
-    let held_until = match office {
-        Office::President | Office::Majilis => AMENDMENTS_2007,
-        Office::Senate | Office::Maslikhat => NEW_CONSTITUTION,
-    };
-    if on < AMENDMENTS_1998 || on >= held_until {
+    use Requirement::{Age, CitizenFor, HigherEducation, ResidentFor, ResidentOfRegion, Service};
+    if on < AMENDMENTS_1998 || (office == Office::Senate && on >= NEW_CONSTITUTION) {
         return None;
     }
-    let mut all = common_requirements();
-    let own: &[(&'static str, Requirement)] = match office {
-        Office::President => &[
-            ("41(2)", Requirement::CitizenByBirth),
-            ("41(2)", Requirement::Age(40)),
-            ("41(2)", Requirement::StateLanguage),
-            ("41(2)", Requirement::LivedInKazakhstan(15)),
-            ("42(4)", Requirement::FewerTermsInRow(2)),
-        ],
-        Office::Senate => &[
-            ("51(4)", Requirement::CitizenFor(5)),
-            ("51(4)", Requirement::Age(30)),
-            ("51(4)", Requirement::HigherEducation),
-            ("51(4)", Requirement::Service(5)),
-            ("51(4)", Requirement::ResidentOfRegion(3)),
-        ],
-        Office::Majilis => &[("51(4)", Requirement::Age(25))],
-        Office::Maslikhat => &[("86(3)", Requirement::Age(20))],
-    };
-    all.extend(own.iter().map(|(article, requirement)| (Citation::constitution(article), *requirement)));
-    if on >= ELECTIONS_2004 {
-        all.push((Citation::elections("4(4)"), Requirement::NoConviction));
+    let of_parliament = |requirement| (constitution(on, "51(4)", "54(3)"), requirement);
+    let residence = (on >= AMENDMENTS_2007).then_some(ResidentFor(10));
+    let mut all = common_requirements(on);
+    match office {
+        Office::President => all.extend(president_requirements(on)),
+        Office::Senate => all.extend(
+            [residence.unwrap_or(CitizenFor(5)), Age(30), HigherEducation, Service(5), ResidentOfRegion(3)]
+                .map(of_parliament),
+        ),
+        Office::Majilis => all.extend(residence.into_iter().chain([Age(25)]).map(of_parliament)),
+        Office::Maslikhat => all.push((constitution(on, "86(3)", "88(3)"), Age(20))),
     }
+    all.push((Citation::elections("4(4)"), Requirement::NoConviction));
+    all.extend((on >= ELECTIONS_2009).then_some((Citation::elections("4(4)"), Requirement::NoCorruption)));
     Some(all)
 }
 
-/// Returns the requirements for voters on a day, or `None` before the 1998 wording and under the Constitution of 2026.
+fn president_requirements(on: Date) -> Vec<(Citation, Requirement)> {
+    let residence =
+        if on < AMENDMENTS_2007 { Requirement::LivedInKazakhstan(15) } else { Requirement::ResidentFor(15) };
+    let own = [Requirement::CitizenByBirth, Requirement::Age(40), Requirement::StateLanguage, residence];
+    let own = own.into_iter().chain((on >= AMENDMENTS_2017).then_some(Requirement::HigherEducation));
+    let mut all: Vec<_> = own.map(|requirement| (constitution(on, "41(2)", "43(2)"), requirement)).collect();
+    all.extend((on >= ELECTIONS_2017).then_some((Citation::elections("54(1)"), Requirement::PublicService(5))));
+    let terms = if on >= SINGLE_TERM {
+        Requirement::NoEarlierTerm
+    } else if (AMENDMENTS_2007..AMENDMENTS_2022).contains(&on) {
+        Requirement::FewerTermsUnlessFirst(2)
+    } else {
+        Requirement::FewerTermsInRow(2)
+    };
+    all.push((constitution(on, "42(5)", "43(1)"), terms));
+    all
+}
+
+/// Returns the requirements for voters on a day, or `None` before the 1998 wording.
 pub fn voting_requirements(on: Date) -> Option<Vec<(Citation, Requirement)>> {
-    if !(AMENDMENTS_1998..NEW_CONSTITUTION).contains(&on) {
-        return None;
-    }
-    let mut all = common_requirements();
-    all.push((Citation::constitution("41(1)"), Requirement::Age(18)));
-    Some(all)
+    let age = (constitution(on, "41(1)", "43(1)"), Requirement::Age(18));
+    (on >= AMENDMENTS_1998).then(|| common_requirements(on).into_iter().chain([age]).collect())
 }
 
-/// Returns the requirements common to voters and candidates (Art. 33(2)-(3)).
-fn common_requirements() -> Vec<(Citation, Requirement)> {
+/// Returns the requirements common to voters and candidates (Art. 33(2)-(3); of 2026, Art. 35).
+fn common_requirements(on: Date) -> Vec<(Citation, Requirement)> {
     vec![
-        (Citation::constitution("33(2)"), Requirement::Citizen),
-        (Citation::constitution("33(3)"), Requirement::NotIncapable),
-        (Citation::constitution("33(3)"), Requirement::NotConfined),
+        (constitution(on, "33(2)", "35(2)"), Requirement::Citizen),
+        (constitution(on, "33(3)", "35(3)"), Requirement::NotIncapable),
+        (constitution(on, "33(3)", "35(3)"), Requirement::NotConfined),
     ]
 }
 
 /// Examines whether a person may be elected to an office on a day.
+///
+/// If it is not known whether a court found the person guilty of corruption, that is a flag and decides nothing.
 pub fn examine(person: &Person, office: Office, on: Date) -> Examination {
-    let mut examination = check_requirements(person, requirements(office, on), on);
-    if requirements(office, on).is_some() {
-        examination.flags.extend(incompatible::flags(person, office));
-    } else if office == Office::President && on >= NEW_CONSTITUTION {
-        examination.flags.push(PRESIDENT_SINCE_2026.step("president-since-2026"));
+    let Some(mut requirements) = requirements(office, on) else { return check_requirements(person, None, on) };
+    let unknown = requirements.pop_if(|(_, last)| *last == Requirement::NoCorruption && person.corruption.is_none());
+    let mut examination = check_requirements(person, Some(requirements), on);
+    examination.flags.extend(unknown.map(|(citation, _)| citation.step("corruption-not-known")));
+    if on < NEW_CONSTITUTION {
+        // Art. 43(2) was repealed from May 2007 until June 2022.
+        let is_in_force =
+            |flag: &Step| flag.citation.article != "43(2)" || !(AMENDMENTS_2007..AMENDMENTS_2022).contains(&on);
+        examination.flags.extend(incompatible::flags(person, office).into_iter().filter(is_in_force));
     }
     examination
 }
@@ -223,7 +242,7 @@ fn check_requirements(person: &Person, requirements: Option<Vec<(Citation, Requi
     let checks: Vec<Check> =
         requirements.into_iter().map(|(citation, requirement)| requirement.check(&citation, person, on)).collect();
     let mut flags: Vec<Step> = checks.iter().filter_map(|check| requirement::flag(check, person, on)).collect();
-    if person.other_citizenship == Some(true) {
+    if person.other_citizenship == Some(true) && on < NEW_CONSTITUTION {
         flags.push(Citation::constitution("10(3)").step("other-citizenship"));
     }
     Examination { verdict: verdict(&checks), checks, flags }

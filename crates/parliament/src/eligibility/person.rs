@@ -44,6 +44,14 @@ pub struct Person {
     pub other_citizenship: Option<bool>,
     /// How many times in a row the person has been elected President up to now.
     pub terms_in_row: Option<u64>,
+    /// The First President, who was exempt from that limit.
+    pub first_president: Option<bool>,
+    /// Elected President since the single term applies: since 17 September 2022 or, for a later election, 1 July 2026.
+    pub single_term_used: Option<bool>,
+    /// Length of public service, including elected public office.
+    pub public_service: Option<Service>,
+    /// Found guilty of corruption by a court.
+    pub corruption: Option<bool>,
     /// Judged incapable by a court.
     pub incapable: Option<bool>,
     /// Held in a place of confinement on a court's sentence.
@@ -84,6 +92,10 @@ named! {
         JudgeExamination = "judge_examination",
         OtherCitizenship = "other_citizenship",
         TermsInRow = "terms_in_row",
+        FirstPresident = "first_president",
+        SingleTermUsed = "single_term_used",
+        PublicService = "public_service",
+        Corruption = "corruption",
         Incapable = "incapable",
         Confined = "confined",
         Conviction = "conviction",

@@ -31,8 +31,18 @@ pub enum Requirement {
     /// At least this many years lived in Kazakhstan (Art. 41(2)). The 1998 wording does not require them to be the most
     /// recent.
     LivedInKazakhstan(u8),
-    /// Elected fewer times in a row than this (Art. 42(4)).
+    /// Resident in Kazakhstan for this many years up to the election (Art. 41(2) and 51(4), since 2007).
+    ResidentFor(u8),
+    /// Elected fewer times in a row than this (Art. 42(5)).
     FewerTermsInRow(u8),
+    /// The same, with an exception for the First President (Art. 42(5), from 2007 to June 2022).
+    FewerTermsUnlessFirst(u8),
+    /// Not elected President since the single term applies (Art. 42(5) and 94-2, since September 2022).
+    NoEarlierTerm,
+    /// At least this many years in public service or elected public office (Law on Elections, Art. 54(1)).
+    PublicService(u8),
+    /// Not found guilty of corruption by a court (Law on Elections, Art. 4(4)).
+    NoCorruption,
     /// Higher education (Art. 51(4)).
     HigherEducation,
     /// At least this many years of service (Art. 51(4)).
@@ -66,7 +76,11 @@ impl Requirement {
             Self::Age(_) => "age",
             Self::StateLanguage => "state-language",
             Self::LivedInKazakhstan(_) => "lived-in-kazakhstan",
-            Self::FewerTermsInRow(_) => "fewer-terms-in-row",
+            Self::ResidentFor(_) => "resident-for",
+            Self::FewerTermsInRow(_) | Self::FewerTermsUnlessFirst(_) => "fewer-terms-in-row",
+            Self::NoEarlierTerm => "no-earlier-term",
+            Self::PublicService(_) => "public-service",
+            Self::NoCorruption => "no-corruption",
             Self::HigherEducation => "higher-education",
             Self::Service(_) => "service",
             Self::LawDegree => "law-degree",
@@ -95,6 +109,18 @@ impl Requirement {
             Self::CitizenFor(years) => citizen_for(citation, years, person, on),
             Self::LivedInKazakhstan(years) => lived(citation, years, person, on),
             Self::FewerTermsInRow(limit) => terms_in_row(citation, limit, person.terms_in_row),
+            Self::FewerTermsUnlessFirst(limit) => match terms_in_row(citation, limit, person.terms_in_row) {
+                Answer::Known { met: false, .. } if person.first_president != Some(false) => {
+                    expect(person.first_president, true, Field::FirstPresident)
+                }
+                answer => answer,
+            },
+            Self::NoEarlierTerm => expect(person.single_term_used, false, Field::SingleTermUsed),
+            Self::NoCorruption => expect(person.corruption, false, Field::Corruption),
+            Self::ResidentFor(years) => {
+                since(citation, "residence", years, person.resident_since, Field::ResidentSince, on)
+            }
+            Self::PublicService(years) => service(citation, years, person.public_service, Field::PublicService),
             Self::Service(years) => service(citation, years, person.service, Field::Service),
             Self::LawPractice(years) => service(citation, years, person.law_practice, Field::LawPractice),
             Self::LawDegree => expect(person.law_degree, true, Field::LawDegree),

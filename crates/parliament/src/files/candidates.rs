@@ -178,6 +178,10 @@ fn set(person: &mut Person, field: Field, text: &str) -> Result<(), Message> {
         Field::JudgeExamination => person.judge_examination = Some(yes_or_no(text)?),
         Field::OtherCitizenship => person.other_citizenship = Some(yes_or_no(text)?),
         Field::TermsInRow => person.terms_in_row = Some(number(text)?),
+        Field::FirstPresident => person.first_president = Some(yes_or_no(text)?),
+        Field::SingleTermUsed => person.single_term_used = Some(yes_or_no(text)?),
+        Field::PublicService => person.public_service = Some(service(text)?),
+        Field::Corruption => person.corruption = Some(yes_or_no(text)?),
         Field::Incapable => person.incapable = Some(yes_or_no(text)?),
         Field::Confined => person.confined = Some(yes_or_no(text)?),
         Field::Conviction => person.conviction = Some(yes_or_no(text)?),
@@ -278,6 +282,7 @@ mod tests {
             confined: Some(false),
             conviction: Some(false),
             offices: Some(vec![Held::Judge, Held::PartyMember]),
+            ..Person::default()
         };
         assert_eq!(candidates, [Candidate { name: "А. Б.".to_owned(), person }]);
     }

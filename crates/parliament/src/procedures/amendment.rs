@@ -94,7 +94,7 @@ named! {
 use AmendmentEvent as E;
 use AmendmentState as S;
 
-/// Art. 91(2), 48(1).
+/// Art. 91(2), 48(2).
 const INITIATIVE: &[Condition] = &[
     Condition::NotActingPresident,
     Condition::ProposedBy(&[Proposer::President], "91(1)"),

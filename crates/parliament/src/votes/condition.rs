@@ -226,7 +226,7 @@ pub enum Condition {
     Stated(Fact, &'static str),
     /// An impediment: the fact must not be stated as true, under this article.
     Unless(Fact, &'static str),
-    /// An acting President may not initiate amendments (Art. 48(1)).
+    /// An acting President may not initiate amendments (Art. 48(2)).
     NotActingPresident,
     /// Nominated by the President in the Senate, by the deputies in the Majilis (Art. 58(1)).
     ChairpersonNominated,
@@ -376,7 +376,7 @@ impl Condition {
             Self::TwoReadings => "62(6)",
             Self::EqualCommission => "47(1)",
             Self::Secret | Self::ChairpersonNominated => "58(1)",
-            Self::NotActingPresident => "48(1)",
+            Self::NotActingPresident => "48(2)",
             Self::MonthFromObjections => "53(3)",
             Self::FortyEightHoursFromCall | Self::TwiceAYear => "61(7)",
             Self::DelegatedForAYear => "53(4)",

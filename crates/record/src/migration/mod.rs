@@ -137,10 +137,9 @@ fn migrate_edition(value: &Value, day: Option<Date>, release: Option<law::Releas
     // If a parameter was added since, a different edition may now cover polling day. It is equivalent if the stored
     // values match.
     let in_force = day
-        .and_then(law::Edition::on)
+        .and_then(|day| law::Edition::released_on(day, release))
         .filter(|law| !law.parameters().iter().any(|entry| find_conflict(entry).is_some()));
-    let known = in_force.or_else(|| law::Edition::on(stored.in_force_from))?;
-    let known = release.map_or(Some(known), |release| law::Edition::former(known.name(), release))?;
+    let known = in_force.or_else(|| law::Edition::released_on(stored.in_force_from, release))?;
     let mut edition = Edition::of(known).ok()?;
     for parameter in &mut edition.parameters {
         if let Some(other) = find_conflict(parameter) {

@@ -39,7 +39,8 @@ impl ContestPart<'_> {
         let mut blocks = Vec::new();
         blocks.extend((is_one_of_many || names_office).then(|| Block::title(&view.title)));
         blocks.extend(self.office().map(|key| line(key!("protocol-office"), &words.message(key))));
-        if is_by_law && is_question(contest) && !mentions_referendum(&titles::election(&record.election, words)) {
+        let is_referendum = matches!(contest.kind, ContestKind::Referendum { .. });
+        if is_referendum && !mentions_referendum(&titles::election(&record.election, words)) {
             blocks.push(Block::text(tr!(words, "kind-referendum")));
         }
         match self.question() {
@@ -107,7 +108,7 @@ impl ContestPart<'_> {
             ContestKind::Senate => key!("office-senate"),
             ContestKind::Akim => key!("office-akim"),
             ContestKind::Maslikhat { .. } => key!("office-maslikhat"),
-            ContestKind::Referendum { .. } | ContestKind::Custom(_) => return None,
+            ContestKind::Referendum { .. } | ContestKind::Recall | ContestKind::Custom(_) => return None,
         })
     }
 }

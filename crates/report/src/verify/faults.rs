@@ -7,8 +7,8 @@ use saylau_i18n::message::{Message, msg};
 use saylau_record::difference::{Difference, json_difference};
 use saylau_record::record::{Edition, Record};
 use saylau_tally::election::{Contest, ContestKind};
-use saylau_tally::law::{self, decide_election};
-use saylau_tally::outcome::Determination;
+use saylau_tally::law::{self, decide_election, standing_decisions};
+use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::rules::CustomRule;
 use saylau_tally::text::Text;
 
@@ -23,11 +23,24 @@ pub enum Fault {
     ListShareOfBallots,
     /// If only one list met the threshold, the quota lacked the votes of the runner-up.
     OneListQuota,
+    /// A ruling or a lot decided what the law settles otherwise.
+    RulingAgainstLaw,
+    /// Until May 1999, the quorum and the least share of a runoff were not checked.
+    ConditionsOf1998,
+    /// A rule was applied on a day, or to an office, for which it did not hold.
+    RuleOutOfPlace,
 }
 
 impl Fault {
-    /// All faults.
-    pub const ALL: [Self; 3] = [Self::BallotsTakenForTotals, Self::ListShareOfBallots, Self::OneListQuota];
+    /// All faults, the more specific first.
+    pub const ALL: [Self; 6] = [
+        Self::BallotsTakenForTotals,
+        Self::ListShareOfBallots,
+        Self::OneListQuota,
+        Self::ConditionsOf1998,
+        Self::RulingAgainstLaw,
+        Self::RuleOutOfPlace,
+    ];
 
     /// Returns the name of the fault in JSON and in the changelog.
     pub fn code(self) -> &'static str {
@@ -35,6 +48,9 @@ impl Fault {
             Self::BallotsTakenForTotals => "ballots-taken-for-totals",
             Self::ListShareOfBallots => "list-share-of-ballots",
             Self::OneListQuota => "one-list-quota",
+            Self::RulingAgainstLaw => "ruling-against-law",
+            Self::ConditionsOf1998 => "conditions-of-1998",
+            Self::RuleOutOfPlace => "rule-out-of-place",
         }
     }
 
@@ -44,17 +60,30 @@ impl Fault {
             Self::BallotsTakenForTotals => msg!("fault-ballots-taken-for-totals"),
             Self::ListShareOfBallots => msg!("fault-list-share-of-ballots"),
             Self::OneListQuota => msg!("fault-one-list-quota"),
+            Self::RulingAgainstLaw => msg!("fault-ruling-against-law"),
+            Self::ConditionsOf1998 => msg!("fault-conditions-of-1998"),
+            Self::RuleOutOfPlace => msg!("fault-rule-out-of-place"),
         }
     }
 
-    /// Returns `true` if the fault can explain the wrong determination `stored` of `contest`.
-    fn explains(self, contest: &Contest, stored: &Determination) -> bool {
+    /// Returns `true` if the fault can explain why `stored` differs from `right` in `contest` of `record`.
+    fn explains(self, record: &Record, contest: &Contest, (stored, right): (&Determination, &Determination)) -> bool {
+        let has_step = |determination: &Determination, key| determination.steps.iter().any(|step| step.key == key);
         match self {
             Self::BallotsTakenForTotals => false,
-            Self::OneListQuota => stored.steps.iter().any(|step| step.key == "next-list-admitted"),
             Self::ListShareOfBallots => {
                 matches!(contest.kind, ContestKind::Custom(CustomRule::PartyList { .. })) && contest.votes_each > 1
             }
+            Self::OneListQuota => has_step(stored, "next-list-admitted"),
+            Self::ConditionsOf1998 => {
+                record.edition_today().is_some_and(|edition| edition.runoff_least(&contest.kind).is_some())
+                    && (right.outcome == Outcome::NotValid || has_step(right, "runoff-share-missed"))
+            }
+            Self::RulingAgainstLaw => record
+                .decisions
+                .iter()
+                .any(|decision| (&decision.contest, &decision.constituency) == (&contest.id, &stored.constituency)),
+            Self::RuleOutOfPlace => true,
         }
     }
 }
@@ -68,26 +97,51 @@ pub struct WrongResult {
     pub outcome: Vec<Text>,
 }
 
-/// Applies today's law to the sums of a record from an earlier release, and returns the first outcome that differs.
+/// Applies today's law to the sums of a record from an earlier release, and returns the first outcome that differs. An
+/// open question is no outcome.
 pub(super) fn in_outcomes(record: &Record) -> Option<(WrongResult, Difference)> {
     record.edition.law()?.release()?;
-    let edition = law::Edition::named(&record.edition.name)?;
-    let results = decide_election(&record.election, &record.sums, &record.decisions, edition).ok()?;
-    let mut contests = record.election.contests.iter().zip(&record.results).zip(&results).enumerate();
-    let (fault, difference) = contests.find_map(|(index, ((contest, stored), right))| {
-        let mut pairs = stored.determinations.iter().zip(&right.determinations).enumerate();
-        pairs.find_map(|(place, (stored, right))| {
+    let right = by_todays_law(record)?;
+    let mut contests = record.election.contests.iter().zip(&record.results).enumerate();
+    let (fault, difference) = contests.find_map(|(index, (contest, stored))| {
+        let results = right.results.iter().find(|result| result.contest == contest.id);
+        stored.determinations.iter().enumerate().find_map(|(place, stored)| {
             let at = format!("results[{index}].determinations[{place}].outcome");
+            let Some(right) = results.map(|results| &results.determinations[place]) else {
+                let fault = if record.decisions.is_empty() { Fault::RuleOutOfPlace } else { Fault::RulingAgainstLaw };
+                return Some((fault, json_difference(&at, &None::<&Outcome>, &Some(&stored.outcome))?));
+            };
+            if [stored, right].iter().any(|either| matches!(either.outcome, Outcome::Unresolved { .. })) {
+                return None;
+            }
             let difference = json_difference(&at, &right.outcome, &stored.outcome)?;
-            Some((Fault::ALL.into_iter().find(|fault| fault.explains(contest, stored))?, difference))
+            Some((Fault::ALL.into_iter().find(|fault| fault.explains(record, contest, (stored, right)))?, difference))
         })
     })?;
-    let right = Record { edition: Edition::of(edition).ok()?, results, ..record.clone() };
     Some((WrongResult { fault, outcome: translated_outcome(&right) }, difference))
 }
 
 /// Compares the sums of a record from an earlier release with those that today's count of its inputs gives.
 pub(super) fn in_sums(record: &Record, right: &Record) -> Option<(WrongResult, Difference)> {
     let difference = json_difference("sums", &right.sums, &record.sums)?;
-    Some((WrongResult { fault: Fault::BallotsTakenForTotals, outcome: translated_outcome(right) }, difference))
+    let outcome = translated_outcome(by_todays_law(right).as_ref().unwrap_or(right));
+    Some((WrongResult { fault: Fault::BallotsTakenForTotals, outcome }, difference))
+}
+
+/// Decides a record again, without the decisions that the law no longer asks for and the runoffs that it rules out.
+fn by_todays_law(record: &Record) -> Option<Record> {
+    let edition = record.edition_today()?;
+    let mut right = Record { edition: Edition::of(edition).ok()?, ..record.clone() };
+    loop {
+        right.decisions = standing_decisions(&right.election, &right.sums, &record.decisions, edition);
+        match decide_election(&right.election, &right.sums, &right.decisions, edition) {
+            Ok(results) => return Some(Record { results, ..right }),
+            Err(law::Error::PairDiffers { contest, .. } | law::Error::SecondRoundNotCalled { contest, .. }) => {
+                let others = right.election.contests.iter().filter(|other| other.id != contest);
+                right.election.contests = others.cloned().collect::<Vec<_>>().into();
+                right.sums.retain(|sums| sums.contest != contest);
+            }
+            Err(_) => return None,
+        }
+    }
 }

@@ -132,7 +132,7 @@ fn turnout_line(record: &Record, contest: &Contest, words: &Words) -> Option<Str
 fn announced_numbers(record: &Record, words: &Words) -> Vec<String> {
     let (mut elections, mut votings) = (BTreeSet::new(), BTreeSet::new());
     for (_, contest, result) in rounds::display_order(record) {
-        if matches!(contest.kind, ContestKind::Custom(_) | ContestKind::Referendum { .. }) {
+        if matches!(contest.kind, ContestKind::Custom(_) | ContestKind::Referendum { .. } | ContestKind::Recall) {
             continue;
         }
         let repeated = result.determinations.iter().filter(|entry| entry.outcome == Outcome::RepeatElection);

@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use saylau_tally::election::{BallotOption, Contest, ContestKind};
-use saylau_tally::law::Edition;
 use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
@@ -128,7 +127,7 @@ impl Chamber {
             determinations.iter().any(|entry| matches!(entry.outcome, Outcome::Seats { .. }))
         };
         let (first, _) = lookup::results(record).find(|(contest, result)| {
-            !matches!(contest.kind, ContestKind::Referendum { .. })
+            !matches!(contest.kind, ContestKind::Referendum { .. } | ContestKind::Recall)
                 && (several(contest) || lists(&result.determinations))
         })?;
         let body_contests: Vec<_> =
@@ -277,7 +276,7 @@ fn tally_seats(
                 }
             }
             _ => {
-                let edition = Edition::named(&record.edition.name).filter(|_| contest.kind == ContestKind::MajilisList);
+                let edition = record.edition.law().filter(|_| contest.kind == ContestKind::MajilisList);
                 open += constituency.seats.or(edition.map(|edition| edition.list_seats().value)).unwrap_or(1);
             }
         }

@@ -404,6 +404,10 @@ fn single_ballot_headline(
             let first = words.say(key!("headline-runoff"), &names.option_values(between));
             Headline { first, then: then(key!("then-over-half"), key!("then-short-of-half")), stand: Vec::new() }
         }
+        Outcome::Adopted if contest.kind == ContestKind::Recall => Headline::plain(tr!(words, "headline-recalled")),
+        Outcome::NotAdopted if contest.kind == ContestKind::Recall => {
+            Headline::plain(tr!(words, "headline-not-recalled"))
+        }
         Outcome::Adopted => Headline::plain(tr!(words, "headline-adopted")),
         Outcome::NotValid => Headline::plain(tr!(words, "headline-no-quorum")),
         _ => Headline::plain(outcome_text()),

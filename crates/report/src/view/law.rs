@@ -39,7 +39,7 @@ pub(crate) fn sentences(record: &Record, words: &Words) -> Vec<String> {
 
 /// Returns the name of the edition in force on the day of voting, if a different one was applied.
 pub(crate) fn edition_in_force(record: &Record) -> Option<&'static str> {
-    Edition::on(record.election.date).map(Edition::name).filter(|_| record.is_what_if())
+    record.edition_in_force().map(Edition::name).filter(|_| record.is_what_if())
 }
 
 /// Returns a sentence that names the edition in force on the day of voting, if a different one was applied.

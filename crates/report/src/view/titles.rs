@@ -84,6 +84,7 @@ fn kind_key(election: &Election, contest: &Contest) -> Option<&'static str> {
         ContestKind::MajilisList => key!("kind-majilis-list"),
         ContestKind::MajilisConstituency => key!("kind-majilis-constituency"),
         ContestKind::Senate => key!("kind-senate"),
+        ContestKind::Recall => key!("kind-recall"),
         ContestKind::Akim => key!("kind-akim"),
         ContestKind::Maslikhat { .. } => key!("kind-maslikhat"),
         ContestKind::Referendum { .. } => key!("kind-referendum"),

@@ -22,13 +22,19 @@
  */
 
 /** The first days of the editions in which Art. 95 covers territorial units, constituencies, and the Kurultai. */
-const [UNITS_FROM, CONSTITUENCIES_FROM, KURULTAI_FROM] = ["2007-05-21", "2023-01-01", "2026-07-01"];
+const [CONSTITUENCIES_FROM, KURULTAI_FROM] = ["2023-01-01", "2026-07-01"];
 
 /** Returns the name of a contest's kind. @param {AnnulledContest} contest */
 const kindName = ({ kind }) => (typeof kind === "string" ? kind : Object.keys(kind)[0]);
 
+/** Whether the parameters are those of a release up to 0.7. @param {AnnulledCase} c */
+const isFormerLaw = c => c.parameters.has("law-on-elections");
+
 /** @param {AnnulledCase} c */
-const isLawAtHand = c => c.parameters.get("law-on-elections")?.value === "at-hand";
+const isLawAtHand = c => c.parameters.get("law-on-elections")?.value !== "not-at-hand";
+
+/** Returns the day from which Art. 95 covers territorial units. @param {AnnulledCase} c */
+const unitsFrom = c => (isFormerLaw(c) ? "2007-05-21" : "2007-06-20");
 
 /** Returns the constituency's stations of some annulments. @param {AnnulledCase} c @param {(annulment: Annulment) => boolean} isMeant */
 const annulledStations = (c, isMeant) => (c.contest.annulments ?? []).filter(isMeant).flatMap(({ stations }) => stations).filter(station => station.constituency === c.place.id);
@@ -44,10 +50,13 @@ const isAnnulled = c => c.stations === 0 && annulledStations(c, annulment => !an
 function annulmentCitation(c, area, since) {
   const kind = kindName(c.contest), isWhole = area === "constituency";
   if (kind === "custom") return CUSTOM;
-  if (kind === "referendum") return referendumLaw("31");
+  if (kind === "recall") return elections("113-16");
+  if (kind === "referendum") return referendumLaw(isFormerLaw(c) ? "31" : "31(5)");
+  if (!isFormerLaw(c) && since >= KURULTAI_FROM && !isWhole) return elections(["president", "majilis-list"].includes(kind) ? "44(1-1)" : "44(2-1)");
+  if (!isFormerLaw(c) && since >= CONSTITUENCIES_FROM && isWhole && kind === "majilis-constituency") return elections("95(1)");
   if (kind === "akim") return elections("113-11");
   if (kind === "maslikhat" && !isWhole) return elections("14");
-  if (kind === "majilis-list") return elections(since < (area === "station" ? KURULTAI_FROM : UNITS_FROM) ? "12" : isWhole ? "96" : "95");
+  if (kind === "majilis-list") return elections(since < (area === "station" ? KURULTAI_FROM : unitsFrom(c)) ? "12" : isWhole ? "96" : "95");
   if (!isLawAtHand(c)) return elections("12");
   if (kind === "president") return elections(isWhole ? "64" : "68(3)");
   if (kind === "senate") return elections("82(2)");
@@ -59,8 +68,8 @@ function annulmentCitation(c, area, since) {
 function leaveOpen(c, since) {
   const kind = kindName(c.contest);
   /** @type {Record<string, string>} */
-  const articles = { president: "64", senate: "80", maslikhat: "110", akim: "113-9", "majilis-list": since < UNITS_FROM ? "12" : "96", "majilis-constituency": "96" };
-  c.step(articles[kind] ? elections(articles[kind]) : annulmentCitation(c, "constituency", since), "annulled-seat-open");
+  const articles = { president: "64", senate: "80", maslikhat: "110", akim: "113-9", recall: "113-16", "majilis-list": since < unitsFrom(c) ? "12" : "96", "majilis-constituency": "96" };
+  c.step(articles[kind] ? elections(articles[kind]) : kind === "referendum" ? referendumLaw("31") : CUSTOM, "annulled-seat-open");
   return { kind: "repeat-election" };
 }
 

@@ -3,7 +3,7 @@
 
 const AUDIT_FORMAT = "saylau-audit-1", AUDIT = "audit.json", COUNTS = "counts.csv", SLIPS = "slips.html";
 const BILLION = 10n ** 9n, CHANCE = 10n ** 12n, MOST_DRAWS = 10000;
-const DECIDED_OTHERWISE = ["decided-by-lot", "decided-by-ruling", "reading-chosen", "second-round-tied", "nobody-took-part", "equal-votes-for-seats"];
+const DECIDED_OTHERWISE = ["decided-by-lot", "decided-by-ruling", "reading-chosen", "second-round-tied", "runoff-share-reached", "runoff-share-missed", "nobody-took-part", "equal-votes-for-seats"];
 
 /** The comparisons that hold an outcome up: a weight for each line of the ballot paper and a last one for ballots without a valid vote, and a constant. */
 function comparisonsOf(contest, place, { outcome, steps }, parameters) {

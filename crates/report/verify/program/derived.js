@@ -9,7 +9,7 @@
  * @typedef {{ contest: string, constituency: string, option: string, names: string[], chosen?: number[] }} PartyList
  * @typedef {object} DerivedRecord
  * @property {boolean} [provisional]
- * @property {{ in_force_from: string }} edition
+ * @property {{ in_force_from: string, parameters: { key: string, value: string }[] }} edition
  * @property {{ contests: { id: string, kind: Kind }[] }} election
  * @property {{ contest: string, constituencies: Record<string, Sum> }[]} sums
  * @property {{ determinations: { constituency: string, outcome: { kind: string, seats?: Won[] } }[] }[]} results
@@ -39,9 +39,12 @@ function checkSummaryTable(record) {
   }
 }
 
-/** Returns what decides who of a list sits (Law on Elections, Art. 97-1 and 111-1). @param {Kind} kind @param {string} editionFrom */
-function seatingOf(kind, editionFrom) {
-  if (kind === "majilis-list") return editionFrom === "2004-04-14" ? "list-order" : editionFrom >= "2022-11-05" ? "party-choice" : "not-established";
+/** Returns what decides who of a list sits (Law on Elections, Art. 97-1 and 111-1). @param {Kind} kind @param {DerivedRecord["edition"]} edition */
+function seatingOf(kind, { in_force_from: from, parameters }) {
+  const get = (/** @type {string} */ key) => parameters.find(parameter => parameter.key === key)?.value;
+  // Releases up to 0.7 have the first parameter, and lacked most wordings of the law.
+  if (kind === "majilis-list" && get("law-on-elections")) return from === "2004-04-14" ? "list-order" : from >= "2022-11-05" ? "party-choice" : "not-established";
+  if (kind === "majilis-list") return get("list-seating") ?? "not-established";
   return typeof kind === "object" && (kind.maslikhat || kind.custom) ? "party-choice" : "not-established";
 }
 
@@ -67,7 +70,7 @@ function checkDeputies(record) {
     for (const { constituency, outcome } of record.results[at]?.determinations ?? []) {
       for (const won of (outcome.seats ?? []).filter(({ seats }) => seats > 0)) {
         const list = lists.find(one => one.contest === contest && one.constituency === constituency && one.option === won.option);
-        due.push(canonical({ contest, constituency, ...deputiesOf(seatingOf(kind, record.edition.in_force_from), list, won) }));
+        due.push(canonical({ contest, constituency, ...deputiesOf(seatingOf(kind, record.edition), list, won) }));
       }
     }
   }

@@ -31,7 +31,7 @@ declare function decode(bytes: Uint8Array): string;
 declare function withLineFeeds(bytes: Uint8Array): Uint8Array;
 declare const OUTCOME_CSV: string;
 declare function cellOf(text: string): string;
-declare const EDITIONS: { name: string; from: string }[];
+declare function editionsOf(record: { program: string }): { name: string; from: string }[];
 declare const ACCOUNTS: string[];
 declare function canonical(value: unknown): string;
 declare function fail(reason: string, where: string, expected?: string, found?: string): never;

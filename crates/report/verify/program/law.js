@@ -225,7 +225,7 @@ function againstAll(c, citation, leader) {
   }
 }
 
-/** A majority of those who took part, else a second round between the two with the most votes (Art. 41(4), 51(5)). */
+/** A majority of those who took part, else a second round between the two with the most votes (Art. 41(5), 51(5)). */
 function majority(c, whole, rule) {
   const { citation, bar } = rule;
   if (whole === 0n) { c.step(citation, "nobody-took-part"); return { kind: "not-elected" }; }
@@ -245,7 +245,10 @@ function majority(c, whole, rule) {
   if (!rule.runoff) { c.step(citation, "no-second-round"); return { kind: "not-elected" }; }
   if (c.contenders.length === 2 && rule.ofTwo) {
     if (rule.ofTwo.repeats) { c.step(rule.ofTwo.citation, "repeat-election"); return { kind: "repeat-election" }; }
-    c.flag(rule.ofTwo.citation, "two-candidates-conflict");
+    if (rule.ofTwo.isOpen) {
+      c.step(rule.ofTwo.citation, "two-candidates-open");
+      if (c.reading(rule.ofTwo.citation, ["runoff", "repeat-election"]) === "repeat-election") return { kind: "repeat-election" };
+    } else c.flag(rule.ofTwo.citation, "two-candidates-conflict");
   }
   return callRunoff(c, citation);
 }
@@ -271,7 +274,14 @@ const isRunoffAlone = ({ id, round }) => round !== "first" && round.second.follo
 
 /** The second round: of the two the larger number elects; whoever drops out is replaced by the next of the first round. */
 function secondRound(c, first, rule) {
-  if (isRunoffAlone(c.contest)) return largerNumber(c, c.contenders, rule);
+  // Until May 1999, Art. 95(3) and 109(3): repeat voting has taken place if more than half of the voters took part.
+  let tookPart;
+  const hasTakenPlace = () => {
+    if (!rule.least) return true;
+    tookPart = rule.tookPart(c);
+    return !rule.quorum || quorumAfterAnnulments(c, rule.quorum, tookPart, entitled(c, rule.quorum, first), moreThanHalf);
+  };
+  if (isRunoffAlone(c.contest)) return hasTakenPlace() ? largerNumber(c, c.contenders, rule, tookPart) : { kind: "not-valid" };
   if (!first) throw new Impossible("no-first-round");
   const { citation } = rule;
   if (first.outcome.kind === "unresolved") {
@@ -286,7 +296,7 @@ function secondRound(c, first, rule) {
   let pair = first.outcome.between.map(id => stayed.find(o => o.id === id)).filter(o => o);
   const left = stayed.filter(o => !first.outcome.between.includes(o.id)), open = Math.min(2 - pair.length, left.length);
   const replaced = () => {
-    if (rule.dropOut !== "not-at-hand") return rule.dropOut !== "nobody";
+    if (rule.dropOut !== "not-at-hand") return rule.dropOut === undefined;
     c.step(rule.replaces, "replacement-not-at-hand", { options: value.options(left) });
     return c.reading(rule.replaces, ["next-by-votes", "nobody-replaces"]) === "next-by-votes";
   };
@@ -297,10 +307,11 @@ function secondRound(c, first, rule) {
   }
   const onPaper = c.contenders.map(o => o.id);
   if (onPaper.length !== pair.length || !pair.every(o => onPaper.includes(o.id))) throw new Impossible("second-ballot", { found: onPaper, pair: pair.map(o => o.id) });
-  if (pair.length < 2 && rule.dropOut === "not-at-hand") {
-    // Inferred from what the law said of the Senate until April 2004.
-    const tookPart = rule.tookPart(c);
-    c.flag(elections("81(2)"), "alone-in-second-round");
+  if (!hasTakenPlace()) return { kind: "not-valid" };
+  if (pair.length < 2 && ["alone", "not-at-hand"].includes(rule.dropOut)) {
+    // Until April 2004, Art. 9(1): a sole candidate in repeat voting needs more than half.
+    tookPart ??= rule.tookPart(c);
+    if (rule.dropOut === "not-at-hand") c.flag(elections("81(2)"), "alone-in-second-round");
     return majority(c, tookPart, { citation: rule.replaces, bar: moreThanHalf, runoff: true });
   }
   if (pair.length < 2) {
@@ -308,18 +319,24 @@ function secondRound(c, first, rule) {
     return { kind: "elected", elected: c.choose(rule.replaces, "winner", pair, 1).map(o => o.id) };
   }
   // The order of the pair is that of the first round.
-  return largerNumber(c, pair.map(o => c.contenders.find(here => here.id === o.id)), rule);
+  return largerNumber(c, pair.map(o => c.contenders.find(here => here.id === o.id)), rule, tookPart);
 }
 
 /**
  * Of the two or more in a second round, the largest number elects.
- * @param {Case} c @param {OnBallot[]} candidates @param {{ citation: object, tieRepeats: object | null }} rule
+ * @param {Case} c @param {OnBallot[]} candidates @param {{ citation: object, tieRepeats: object | null, least?: { bar: object, citation: object } }} rule
+ * @param {bigint} [tookPart]
  */
-function largerNumber(c, candidates, rule) {
+function largerNumber(c, candidates, rule, tookPart) {
   const { citation } = rule, isPair = candidates.length === 2;
   if (isPair) c.step(citation, "second-round-pair", { first: value.option(candidates[0]), second: value.option(candidates[1]) });
   else c.step(citation, "second-round-candidates", { options: value.options(candidates) });
   const [winner, loser] = [...candidates].sort((a, b) => Number(b.votes - a.votes));
+  if (rule.least) {
+    const isEnough = held(winner.votes, tookPart, rule.least.bar), values = { option: value.option(winner), votes: value.number(winner.votes) };
+    c.step(rule.least.citation, isEnough ? "runoff-share-reached" : "runoff-share-missed", values, [winner.votes, tookPart, rule.least.bar]);
+    if (!isEnough) return { kind: "not-elected" };
+  }
   if (winner.votes !== loser.votes) {
     againstAll(c, citation, winner);
     c.step(citation, "second-round-elected", { option: value.option(winner), other: value.option(loser), other_votes: value.number(loser.votes), votes: value.number(winner.votes) });
@@ -688,7 +705,23 @@ function majilisWithRepeatVoting(citation, repeatVoting) {
   return { first, second: (c, before) => secondRound(c, before, rule), followsTie: true };
 }
 
-/** Before 2004 either the most votes elected or more than half of them; who has more than half is elected by both. */
+/** Returns the least share that elects in repeat voting, if the parameter has one. @param {string | undefined} percent @param {string} article */
+const leastShare = (percent, article) => (Number(percent) > 0 ? { bar: { kind: "not_less_than", n: BigInt(percent), d: 100n }, citation: elections(article) } : undefined);
+
+/** A maslikhat until April 2004 (Art. 9(2), 109, 111): more than half elect, and until May 1999 more than half of the voters must take part. */
+function maslikhatByMajority(get, at) {
+  const citation = at("maslikhat-seats"), least = leastShare(get("maslikhat-runoff-least-percent"), "111(2)");
+  const first = c => {
+    if ((c.place.seats ?? 1) !== 1) throw new Impossible("ballot-paper", { contest: c.place.id, seats: c.place.seats });
+    const tookPart = base(c, "ballots", citation);
+    if (least && !quorumAfterAnnulments(c, citation, tookPart, entitled(c, citation), moreThanHalf)) return { kind: "not-valid" };
+    return majority(c, tookPart, { citation, bar: moreThanHalf, runoff: true, ofTwo: { citation: elections("109"), isOpen: true } });
+  };
+  const rule = { citation, replaces: elections("109"), dropOut: "alone", tookPart: c => settledBase(c, "ballots", citation, citation), tieRepeats: null, least, quorum: elections("109(3)") };
+  return { first, second: (c, before) => secondRound(c, before, rule) };
+}
+
+/** Releases up to 0.7: before 2004 either the most votes elected or more than half of them; who has more than half is elected by both. */
 function eitherRule(c, citation) {
   const byMajority = { citation, bar: moreThanHalf, runoff: true }, boxes = ballotsInBoxes(c);
   const whole = boxes && (boxes.stated ?? boxes.summed), ranked = byVotes(c.contenders);
@@ -704,6 +737,7 @@ function maslikhat(contest, get, at) {
   const { level, by } = contest.kind.maslikhat, rule = get("maslikhat-seats"), citation = at("maslikhat-seats");
   const repeats = get("maslikhat-equal-votes") === "repeat-voting" && at("maslikhat-equal-votes");
   const second = repeats && ((c, first) => secondRound(c, first, { citation: repeats, replaces: repeats, dropOut: "nobody", tieRepeats: null }));
+  if (rule === "majority") return maslikhatByMajority(get, at);
   if (rule === "not-at-hand") {
     const silent = at("maslikhat-equal-votes"), tookPart = c => settledBase(c, "ballots", silent, silent);
     const after = (c, first) => secondRound(c, first, { citation: silent, replaces: silent, dropOut: "not-at-hand", tookPart, tieRepeats: null });
@@ -734,21 +768,26 @@ function ruleOf(contest, parameters, from) {
   const get = key => parameters.get(key)?.value, at = key => parameters.get(key).citation;
   const { kind } = contest;
   const baseKind = get("base");
-  const lawAtHand = get("law-on-elections") === "at-hand";
+  // Only releases up to 0.7 have this parameter.
+  const isFormer = parameters.has("law-on-elections"), lawAtHand = get("law-on-elections") !== "not-at-hand";
+  const isPutOff = isFormer ? lawAtHand : get("sole-candidate") === "postponed";
   const tieRepeats = article => (get("second-round-tie") === "repeat-election" ? elections(article) : null);
-  const dropOut = (citation, article) => (lawAtHand
-    ? { replaces: elections(article) }
-    : { replaces: citation, dropOut: "not-at-hand", tookPart: c => settledBase(c, baseKind, citation, at("base")) });
+  const dropOut = (citation, article) => ({
+    tookPart: c => settledBase(c, baseKind, citation, at("base")),
+    ...(lawAtHand ? { replaces: elections(article), dropOut: get("runoff-drop-out") === "nobody" ? "alone" : undefined } : { replaces: citation, dropOut: "not-at-hand" }),
+  });
   /** President and constituencies of the Majilis; the articles on one candidate, on two, on a second round and on another election. */
-  const inTwoRounds = (citation, putOff, ofTwo, repeatVoting, repeatElection) => {
-    const rule = { citation, bar: moreThanHalf, runoff: true, ofTwo: lawAtHand && { citation: elections(ofTwo), repeats: false }, putOff: lawAtHand ? elections(putOff) : null };
+  const inTwoRounds = (citation, [putOff, ofTwo, repeatVoting, repeatElection], conditions) => {
+    const rule = { citation, bar: moreThanHalf, runoff: true, ofTwo: lawAtHand && { citation: elections(ofTwo), repeats: false }, putOff: isPutOff ? elections(putOff) : null };
     return {
       first: c => majority(c, base(c, baseKind, citation, at("base")), rule),
-      second: (c, first) => secondRound(c, first, { citation, ...dropOut(citation, repeatVoting), tieRepeats: tieRepeats(repeatElection) }),
+      second: (c, first) => secondRound(c, first, { citation, ...dropOut(citation, repeatVoting), tieRepeats: tieRepeats(repeatElection), ...conditions }),
     };
   };
-  if (kind === "president") return inTwoRounds(at("president-rule"), "61", "63", "63", "64(1)");
-  if (kind === "majilis-constituency" && get("constituency-rule") === "majority") return inTwoRounds(at("constituency-rule"), "93", "96", "95", "96");
+  if (kind === "president") return inTwoRounds(at("president-rule"), ["61", "63", "63", "64(1)"]);
+  if (kind === "majilis-constituency" && get("constituency-rule") === "majority") {
+    return inTwoRounds(at("constituency-rule"), ["93", "96", "95", "96"], { least: leastShare(get("runoff-least-percent"), "97(2)"), quorum: elections("95(3)") });
+  }
   if (kind === "majilis-constituency" && get("constituency-tie") === "all-tied-leaders") return majilisWithRepeatVoting(at("constituency-rule"), at("constituency-tie"));
   if (kind === "majilis-constituency" && get("constituency-rule") === "plurality") return { first: c => plurality(c, c.place.seats ?? 1, at("constituency-rule")) };
   if (kind === "majilis-list" && BigInt(get("list-seats")) > 0n) {
@@ -763,9 +802,9 @@ function ruleOf(contest, parameters, from) {
   if (kind === "senate" && BigInt(get("senators-per-region")) > 0n) {
     const byElectionsLaw = get("parliament-majority") === "elections", citation = at("parliament-majority");
     const rule = {
-      citation, bar: moreThanHalf, runoff: true, ofTwo: lawAtHand && { citation: elections("80"), repeats: byElectionsLaw }, putOff: lawAtHand ? elections("76") : null,
+      citation, bar: moreThanHalf, runoff: true, ofTwo: lawAtHand && { citation: elections("80"), repeats: byElectionsLaw }, putOff: isPutOff ? elections("76") : null,
       ofElectors: get("senate-quorum") === "of-electors", quorumCitation: at("senate-quorum"), lawAtHand, all: baseKind === "ballots",
-      ...dropOut(citation, "79"), tieRepeats: tieRepeats("80"),
+      ...dropOut(citation, "79"), tieRepeats: tieRepeats("80"), least: leastShare(get("runoff-least-percent"), "81(2)"),
     };
     return {
       first: c => senate(c, base(c, baseKind, citation, at("base")), { ...rule }),
@@ -777,10 +816,15 @@ function ruleOf(contest, parameters, from) {
       },
     };
   }
-  if (kind === "akim") return akim(from, dropOut(elections("113-9"), "113-9"));
+  if (kind === "akim") return akim(from, isFormer ? dropOut(elections("113-9"), "113-9") : { replaces: elections("113-9"), dropOut: "open" });
+  if (kind === "recall" && ["deputies", "maslikhats"].includes(get("recall"))) {
+    // Art. 113-16: the rules of an election, a quorum of a third and more than half of the votes.
+    const citation = elections("113-16"), third = { kind: "not_less_than", n: 1n, d: 3n };
+    return { first: c => question(c, base(c, baseKind, citation, at("base")), { citation, bar: moreThanHalf, quorum: third }) };
+  }
   if (kind.maslikhat) return maslikhat(contest, get, at);
   if (kind.referendum && get("referendum-rule") === "majority") {
-    const citation = constitution("91(1)");
+    const citation = at("referendum-rule");
     const share = get("referendum-regions");
     const amends = kind.referendum.amends_constitution;
     const regions = share !== "none" && amends !== false && (c => regionsOfReferendum(c, readBar({ not_less_than: share }), amends));
@@ -890,10 +934,10 @@ function determine(c, decide, after) {
 /** A contest is decided on one yes and one no, or on those who stand and at most one line against all; and most rules fill a number of seats of their own. */
 function checkPaper({ kind, ranked, round }, place, listSeats) {
   const rule = kind.custom, of = (...roles) => place.options.filter(o => roles.includes(o.role)).length;
-  const asks = kind.referendum || (rule && rule.rule === "question");
+  const asks = kind.referendum || kind === "recall" || (rule && rule.rule === "question");
   const fits = asks ? place.options.length === 2 && of("yes") === 1 && of("no") === 1
     : !of("yes", "no") && (rule || !of("write-in")) && of("contender", "write-in") > 0 && of("against-all") <= 1;
-  const free = round === "first" && (kind.maslikhat || kind.referendum || (rule && rule.rule !== "majority"));
+  const free = round === "first" && (kind.maslikhat || kind.referendum || kind === "recall" || (rule && rule.rule !== "majority"));
   const seats = kind === "majilis-list" ? Number(listSeats) : 1;
   if (!ranked && (!fits || (!free && (place.seats ?? seats) !== seats))) throw new Impossible("ballot-paper", { contest: place.id, options: place.options, seats: place.seats });
 }

@@ -20,9 +20,9 @@ function compareOutcomes(record, results, reason) {
 }
 
 function checkEdition({ record }) {
-  const { edition, election } = record;
-  const known = EDITIONS.find(e => e.name === edition.name);
-  if (!known) fail("edition-unknown", "record.edition.name", EDITIONS.map(e => e.name).join(", "), edition.name);
+  const { edition, election } = record, editions = editionsOf(record);
+  const known = editions.find(e => e.name === edition.name);
+  if (!known) fail("edition-unknown", "record.edition.name", editions.map(e => e.name).join(", "), edition.name);
   if (edition.in_force_from !== known.from) fail("edition-day", "record.edition.in_force_from", known.from, edition.in_force_from);
   // Releases up to 0.6 lacked this parameter, and left a tie in a Majilis constituency to a lot or a ruling.
   const applied = known.parameters.filter(({ key }) => key !== "constituency-tie" || !isBefore070(record));
@@ -30,7 +30,7 @@ function checkEdition({ record }) {
   if (wrong) fail("parameter", wrong.path, wrong.expected, wrong.found);
   const digest = sha256(utf8(canonical(edition.parameters)));
   if (digest !== edition.sha256) fail("edition-digest", "record.edition.sha256", digest, edition.sha256);
-  const onTheDay = EDITIONS.filter(e => e.from <= election.date).pop();
+  const onTheDay = editions.filter(e => e.from <= election.date).pop();
   return { edition: edition.name, from: edition.in_force_from, chosen: onTheDay?.name !== edition.name && { name: onTheDay?.name ?? "—", date: election.date } };
 }
 
@@ -67,14 +67,32 @@ function checkLaw({ files, record }) {
   return { determinations, steps };
 }
 
-/** Fails if today's reading of the law gives another outcome than the release that wrote the record. @param {any} record */
-function checkFaults(record) {
-  let today;
-  try {
-    today = decideElection(record, false);
-  } catch (thrown) {
-    if (thrown instanceof Impossible) return;
-    throw thrown;
+/**
+ * Decides a stored election by today's reading of the law, without the decisions that it no longer asks for.
+ * @param {any} record
+ */
+function decideToday(record) {
+  const onTheDay = (/** @type {any[]} */ editions) => editions.findLast(({ from }) => from <= record.election.date);
+  const isOfTheDay = onTheDay(FORMER_EDITIONS)?.name === record.edition.name;
+  const { name, from, parameters } = isOfTheDay ? onTheDay(EDITIONS) : EDITIONS.find(e => e.name === record.edition.name);
+  let { decisions } = record;
+  for (;;) {
+    try {
+      return decideElection({ ...record, decisions, edition: { name, in_force_from: from, parameters } }, false);
+    } catch (thrown) {
+      if (!(thrown instanceof Impossible)) throw thrown;
+      const { about } = thrown, unasked = decisions.find(d => ["contest", "constituency", "question"].every(key => d[key] === about?.[key]));
+      if (["second-ballot", "no-second-round-called"].includes(thrown.reason)) fail("release-fault", "record.election.contests", undefined, about && shown(about));
+      if (!unasked) return record.results;
+      decisions = decisions.filter(d => d !== unasked);
+    }
   }
-  compareOutcomes(record, today, "release-fault");
+}
+
+/** Fails if today's reading of the law gives another outcome than the release that wrote the record. An open question is no outcome. @param {any} record */
+function checkFaults(record) {
+  const isOpen = (/** @type {any} */ { outcome }) => outcome.kind === "unresolved";
+  compareOutcomes(record, decideToday(record).map(({ contest, determinations }, i) => ({
+    contest, determinations: determinations.map((today, k) => [record.results[i].determinations[k]].find(stored => isOpen(stored) || isOpen(today)) ?? today),
+  })), "release-fault");
 }

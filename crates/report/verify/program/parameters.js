@@ -5,11 +5,11 @@
 const LAW = [
   ["president-term-years", [
     ["1998-10-07", "7", "constitution 41(1)", "text", "1998 wording"],
-    ["2007-05-21", "5", "constitution 41(1)", "recalled", "2007 wording, for those elected after the President then in office; text not at hand"],
-    ["2022-09-17", "7", "constitution 41(1)", "recalled", "2022 wording, one term only; text not at hand"],
+    ["2007-05-21", "5", "constitution 41(1)", "text", "2007 wording, for those elected after the President then in office"],
+    ["2022-09-17", "7", "constitution 41(1)", "text", "wording of 17 September 2022: one term only"],
   ]],
   ["president-rule", [
-    ["1998-10-07", "majority", "constitution 41(4)", "text", "1998 wording"],
+    ["1998-10-07", "majority", "constitution 41(5)", "text", "1998 wording"],
     ["2026-07-01", "majority", "constitution-2026 43(4)", "text", "in force from 1 July 2026: the two rounds are kept"],
   ]],
   ["list-seats", [
@@ -21,7 +21,7 @@ const LAW = [
   ["list-bar-percent", [
     ["1998-10-07", "7", "constitution 51(5)", "text", "1998 wording"],
     ["2007-05-21", "7", "elections 97-1", "text", "the Constitution in its wording of 2007 leaves the bar to this law"],
-    ["2021-05-24", "5", "elections 97-1", "text", "wording of 24 May 2021; agrees with the official results of 19 March 2023"],
+    ["2021-06-05", "5", "elections 97-1", "text", "wording of 24 May 2021, in force from 5 June; agrees with the official results of 19 March 2023"],
   ]],
   ["single-list", [
     ["1998-10-07", "all-seats", "elections 97-1", "inferred", "follows from the quota; agrees with the official results of 18 August 2007"],
@@ -54,6 +54,10 @@ const LAW = [
     ["2007-05-21", "9", "constitution 51(1)", "text", "2007 wording"],
     ["2022-06-08", "0", "constitution 50(3)", "text", "2022 wording; 69 list seats and 29 constituencies make the 98 seats"],
   ]],
+  ["list-seating", [
+    ["1999-05-06", "list-order", "elections 97-1(4)", "text", "as amended by Constitutional Law No. 375-I of 6 May 1999"],
+    ["2007-06-20", "party-choice", "elections 97-1", "text", "as amended by Constitutional Law No. 268-III, in force from 20 June 2007; without a choice in ten days, the Kazakh alphabet decides"],
+  ]],
   ["senators-per-region", [
     ["1998-10-07", "2", "constitution 50(2)", "text", "1998 wording"],
     ["2026-07-01", "0", "constitution-2026 53(1)", "text", "in force from 1 July 2026: one chamber, no Senate"],
@@ -61,7 +65,7 @@ const LAW = [
   ["appointed-senators", [
     ["1998-10-07", "7", "constitution 50(2)", "text", "1998 wording"],
     ["2007-05-21", "15", "constitution 50(2)", "text", "2007 wording"],
-    ["2022-06-08", "10", "constitution 50(2)", "recalled", "2022 wording; text not at hand"],
+    ["2023-03-19", "10", "constitution 50(2)", "text", "2022 wording, which applies from the next election of the Majilis"],
     ["2026-07-01", "0", "constitution-2026 53(1)", "text", "one chamber, no Senate"],
   ]],
   ["senate-quorum", [
@@ -69,67 +73,82 @@ const LAW = [
     ["2007-05-21", "of-present", "elections 77", "text", "the Constitution in its wording of 2007 leaves the procedure to this law"],
   ]],
   ["base", [
-    ["1998-10-07", "ballots", "constitution 41(4)", "inferred", "1998 wording, Art. 41(4) and 51(5): those who took part; the official percentages of 10 October 1999 reproduce only with all ballots"],
-    ["2004-04-14", "valid", "elections 43(5)", "text", "wording of 14 April 2004"],
+    ["1998-10-07", "ballots", "constitution 41(5)", "inferred", "1998 wording, Art. 41(5) and 51(5): those who took part; the official percentages of 10 October 1999 reproduce only with all ballots"],
+    ["2004-04-15", "valid", "elections 43(5)", "text", "wording of 14 April 2004, in force from the next day"],
   ]],
   ["against-all", [
     ["1998-10-07", "yes", "elections 37", "text", "Constitutional Law No. 285 of 6 November 1998: the form of the ballot; no election before it under this wording"],
-    ["2004-04-14", "no", "elections 37", "text", "wording of 14 April 2004"],
-    ["2021-05-24", "yes", "elections 43(4-1)", "text", "as amended by Constitutional Law No. 41-VII of 24 May 2021"],
-  ]],
-  ["law-on-elections", [
-    ["1998-10-07", "not-at-hand", "elections 9(1)", "text", "wordings of 1998 and 1999: not at hand but for single articles"],
-    ["2004-04-14", "at-hand", "elections 9(1)", "text", "wording of 14 April 2004"],
-    ["2026-07-01", "not-at-hand", "elections 9(1)", "text", "wording of 2026: the chapter on the President, who alone has a second round, is not at hand"],
+    ["2004-04-15", "no", "elections 37", "text", "wording of 14 April 2004, in force from the next day"],
+    ["2021-06-05", "yes", "elections 43(4-1)", "text", "as amended by Constitutional Law No. 41-VII of 24 May 2021, in force from 5 June"],
   ]],
   ["parliament-majority", [
     ["1998-10-07", "constitution", "constitution 51(5)", "text", "1998 wording"],
     ["2007-05-21", "elections", "elections 9(1)", "text", "the Constitution in its wording of 2007 leaves the procedure to this law"],
   ]],
   ["second-round-tie", [
-    ["1998-10-07", "silent", "constitution 51(5)", "text", "1998 wording, Art. 41(4) and 51(5): they do not say; the Law on Elections in its wording of 1999 is not at hand"],
-    ["2004-04-14", "repeat-election", "elections 64(1)", "text", "wording of 14 April 2004, Art. 64(1), 80 and 96"],
-    ["2026-07-01", "silent", "constitution-2026 43(4)", "text", "it does not say; the chapter of the Law on Elections on the President in its wording of 2026 is not at hand"],
+    ["1998-10-07", "repeat-election", "elections 64(1)", "text", "wording of 1998: repeat voting that determines no President; Art. 80(1) and 96(1) as in 2004"],
+  ]],
+  ["runoff-drop-out", [
+    ["1998-10-07", "nobody", "elections 63(1)", "text", "wording of 1998, and Art. 65, 79, 81, 95, 97, 109 and 111"],
+    ["2004-04-15", "next-by-votes", "elections 63(1)", "text", "wording of 14 April 2004, in force from the next day; kept in July 2026"],
+  ]],
+  ["sole-candidate", [
+    ["1998-10-07", "lawful", "elections 61", "text", "wording of 1998, and Art. 76 and 93"],
+    ["2004-04-15", "postponed", "elections 61", "text", "wording of 14 April 2004, in force from the next day, and Art. 76 and 93"],
+  ]],
+  ["runoff-least-percent", [
+    ["1998-10-07", "40", "elections 97(2)", "text", "wording of 1998, and Art. 79(3), 81(2) and 95(3)"],
+    ["1999-05-06", "0", "elections 97(2)", "text", "as amended by Constitutional Law No. 375-I of 6 May 1999"],
+  ]],
+  ["recall", [
+    ["1998-10-07", "none", "elections 9", "text", "the law has no recall"],
+    ["2022-11-05", "deputies", "elections 113-16", "text", "as amended by Constitutional Law No. 156-VII of 5 November 2022"],
+    ["2026-07-01", "maslikhats", "elections 113-16", "text", "as amended by Constitutional Law No. 305-VIII, in force from 1 July 2026"],
   ]],
   ["maslikhat-seats", [
-    ["1998-10-07", "not-at-hand", "elections 9(2)", "inferred", "another text until 2004, with a repeat voting (Art. 109): not plainly the most votes"],
-    ["2004-04-14", "constituencies", "elections 9(2)", "text", "wording of 14 April 2004: the most votes elect"],
-    ["2018-06-29", "lists", "elections 9(2)", "text", "as amended by Constitutional Law No. 162-VI of 29 June 2018, dated here by its adoption"],
-    ["2022-11-05", "lists-in-regions", "elections 9(3)", "text", "as amended by Constitutional Law No. 156-VII of 5 November 2022, dated here by its adoption"],
-    ["2026-07-01", "lists-in-regions", "elections 9(3)", "inferred", "wording of 2026: the chapter still has both; Art. 9 itself was not seen"],
+    ["1998-10-07", "majority", "elections 9(2)", "text", "wordings of 1998 and 1999, and Art. 109 and 111: more than half, else a runoff"],
+    ["2004-04-15", "constituencies", "elections 9(2)", "text", "wording of 14 April 2004, in force from the next day: the most votes elect"],
+    ["2018-06-29", "constituencies", "elections 9(2)", "text", "Constitutional Law No. 162-VI of 29 June 2018 brings lists, but Art. 130-1 delays them"],
+    ["2019-01-01", "lists", "elections 9(2)", "text", "as amended by Constitutional Law No. 162-VI of 29 June 2018"],
+    ["2022-11-05", "lists-in-regions", "elections 9(3)", "text", "as amended by Constitutional Law No. 156-VII of 5 November 2022; kept in July 2026"],
   ]],
   ["maslikhat-list-bar-percent", [
-    ["2018-06-29", "7", "elections 111-1", "text", "as amended by Constitutional Law No. 162-VI of 29 June 2018"],
-    ["2021-05-24", "5", "elections 111-1", "text", "as amended by Constitutional Law No. 41-VII of 24 May 2021"],
+    ["2019-01-01", "7", "elections 111-1", "text", "as amended by Constitutional Law No. 162-VI of 29 June 2018; Art. 130-1 delays it until 2019"],
+    ["2021-06-05", "5", "elections 111-1", "text", "as amended by Constitutional Law No. 41-VII of 24 May 2021, in force from 5 June"],
   ]],
   ["maslikhat-single-list-factor", [
-    ["2018-06-29", "7/10", "elections 111-1", "text", "as amended by Constitutional Law No. 162-VI of 29 June 2018"],
+    ["2019-01-01", "7/10", "elections 111-1", "text", "as amended by Constitutional Law No. 162-VI of 29 June 2018; Art. 130-1 delays it until 2019"],
   ]],
   ["maslikhat-single-list-least-seats", [
-    ["2018-06-29", "1", "elections 111-1", "text", "as amended by Constitutional Law No. 162-VI of 29 June 2018"],
+    ["2019-01-01", "1", "elections 111-1", "text", "as amended by Constitutional Law No. 162-VI of 29 June 2018; Art. 130-1 delays it until 2019"],
   ]],
   ["maslikhat-equal-votes", [
-    ["1998-10-07", "silent", "elections 9(2)", "inferred", "no text at hand says what follows"],
+    ["1998-10-07", "silent", "elections 9(2)", "text", "no wording before 2023 says what follows"],
     ["2023-01-01", "repeat-voting", "elections 109-1", "text", "in force from 1 January 2023: between the first two, within a month"],
+  ]],
+  ["maslikhat-runoff-least-percent", [
+    ["1998-10-07", "30", "elections 111(2)", "text", "wording of 1998, and Art. 9(2) and 109(3)"],
+    ["1999-05-06", "0", "elections 111(2)", "text", "as amended by Constitutional Law No. 375-I of 6 May 1999"],
   ]],
   ["referendum-rule", [
     ["1998-10-07", "majority", "constitution 91(1)", "text", "1998 wording; Law on the Referendum, Art. 31"],
-    ["2026-07-01", "not-at-hand", "referendum 31", "text", "the Constitution in force from 1 July 2026 and the wording of this law that goes with it are not at hand"],
+    ["2026-07-01", "majority", "constitution-2026 92", "text", "in force from 1 July 2026; Law on the Referendum, Art. 31"],
   ]],
   ["referendum-regions", [
     ["1998-10-07", "none", "referendum 31", "text", "wording of 2004, and Constitution, 1998 wording, Art. 91(1)"],
-    ["2008-05-04", "2/3", "referendum 31", "text", "wording of 4 May 2008"],
+    ["2007-05-21", "2/3", "constitution 91(1)", "text", "2007 wording"],
+    ["2008-05-04", "2/3", "referendum 31", "text", "wording of 4 May 2008; since July 2026 also for a new Constitution"],
   ]],
 ];
 
 /** The editions: one begins on every day on which a parameter changes. It has the name of its year, or of its day where its year has one already. */
-const EDITIONS = (() => {
-  const days = [...new Set(LAW.flatMap(([, history]) => history.map(([from]) => from)))].sort();
+function editionsFrom(law) {
+  const days = [...new Set(law.flatMap(([, history]) => history.map(([from]) => from)))].sort();
   const years = new Set();
   return days.map(from => {
     const year = from.slice(0, 4), name = years.has(year) ? from : year;
     years.add(year);
-    const parameters = LAW.flatMap(([key, history]) => {
+    const parameters = law.flatMap(([key, history]) => {
       const inForce = history.filter(([since]) => since <= from).pop();
       if (!inForce) return [];
       const [since, value, provision, sure, source] = inForce, [act, article] = provision.split(" ");
@@ -137,4 +156,8 @@ const EDITIONS = (() => {
     });
     return { name, from, parameters };
   });
-})();
+}
+const EDITIONS = editionsFrom(LAW), FORMER_EDITIONS = editionsFrom(FORMER_LAW);
+
+/** Returns the editions that the release of a record knew. @param {{ program: string }} record */
+const editionsOf = record => (isBefore080(record) ? FORMER_EDITIONS : EDITIONS);

@@ -1,5 +1,5 @@
 // ---- The status of a result: whether stations are missing or a question is open ------------------------------------------------------
-/* global EDITIONS, groupBy */
+/* global editionsOf, groupBy */
 /* exported hasOpenFindings, progressOf, statusOf */
 
 /**
@@ -12,6 +12,7 @@
  * @property {{ id: string }[]} constituencies
  * @property {{ votes_again: boolean, stations: { constituency: string, repeated?: boolean }[] }[]} [annulments]
  * @typedef {object} StatusRecord
+ * @property {string} program
  * @property {boolean} provisional
  * @property {object} [commission]
  * @property {{ name: string }} edition
@@ -61,7 +62,7 @@ function statusOf(record) {
   const largest = election.contests.flatMap((_, index) => progressOf(record, index) ?? []).sort((a, b) => (b.stations ?? 0) - (a.stations ?? 0) || b.counted - a.counted)[0];
   if (largest) return { name: largest.stations ? "counting" : "counting-unknown", counted: largest.counted, stations: largest.stations };
   const isCustom = election.contests.every(({ kind }) => kind.custom);
-  if (!isCustom && EDITIONS.findLast(({ from }) => from <= election.date)?.name !== edition.name) return { name: "other-edition", edition: edition.name };
+  if (!isCustom && editionsOf(record).findLast(({ from }) => from <= election.date)?.name !== edition.name) return { name: "other-edition", edition: edition.name };
   if (hasOpenFindings(record) || results.some(({ determinations }) => determinations.some(({ outcome }) => outcome.kind === "unresolved"))) return { name: "open" };
   if (record.provisional) return { name: "provisional" };
   return { name: isCustom && !record.commission ? "unofficial" : "counted" };

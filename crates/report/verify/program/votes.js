@@ -122,7 +122,7 @@ const PRECONDITIONS = (() => {
     "third-of-majilis": initiative("47(2)", 1, 3, totalOf("majilis")),
     "third-of-chamber": initiative("57(6)", 1, 3, counts => BigInt(counts[0].total)),
     "proposed-by": (vote, who, article) => proposed(article, by => by === who)(vote),
-    "not-acting-president": proposed("48(1)", by => by !== "acting-president"),
+    "not-acting-president": vote => proposed(isBefore080(vote) ? "48(1)" : "48(2)", by => by !== "acting-president")(vote),
     "chairperson-nominated": proposed("58(1)", (by, { counts }) => by === { senate: "president", majilis: "deputies" }[counts[0].body]),
     "two-readings": atLeast("62(6)", "readings", "readings", n => n >= 2),
     "twice-a-year": atLeast("61(7)", "before", "used_this_year", n => n < 2),
@@ -263,7 +263,7 @@ const lastStep = (article, motion, outcome) =>
   ({ citation: constitution(article), key: "vote-outcome", values: { motion: value.word(`motion-${motion}`), outcome: value.word(`vote-${outcome}`) } });
 
 /** A vote with every share taken `of` one total number: the quorum, what must hold before, the bar. */
-function decideBy({ motion, date, facts, counts }, ordered, of) {
+function decideBy({ program, motion, date, facts, counts }, ordered, of) {
   const [article, who, barCell, needed] = MOTIONS.get(motion);
   const [bar, barCitation] = barCell ? barAt(article, barCell) : [];
   const together = who === "together", two = barOf("not_less_than", 2, 3);
@@ -322,7 +322,7 @@ function decideBy({ motion, date, facts, counts }, ordered, of) {
   const betweenSessions = ordered.some(c => CHAMBERS.includes(c.body)) && ["07", "08"].includes(date.slice(5, 7));
   for (const condition of [...(needed ? needed.split("; ") : []), ...(betweenSessions && bar ? ["unless beyond-the-call 59(4)"] : [])]) {
     const [key, ...words] = condition.split(" ");
-    const { article: by, values, met, comparison, fact, supposed: impediment } = PRECONDITIONS[key]({ facts, date, counts: whole }, ...words);
+    const { article: by, values, met, comparison, fact, supposed: impediment } = PRECONDITIONS[key]({ program, facts, date, counts: whole }, ...words);
     const stands = met === true || (met === undefined && impediment);
     take(step(by, `condition-${key}`, { ...values, result: value.word(met === undefined ? "not-stated" : met ? "met" : "not-met") }, comparison), !stands);
     if (met === false) obstacles.add("inadmissible");

@@ -1,7 +1,6 @@
 //! Direct elections of akims.
 //!
-//! The rules are selected by the first day of the edition. They are no parameters, because stored results list all
-//! parameters of their edition.
+//! The rules are selected by the first day of the edition.
 
 use jiff::civil::{Date, date};
 
@@ -9,7 +8,7 @@ use super::base::determine;
 use super::constituency_count::ConstituencyCount;
 use super::plurality::{elect_by_plurality, tied_leaders};
 use super::replay::Replay;
-use super::rounds::{PreviousRound, SecondRoundRule, second_round};
+use super::rounds::{PreviousRound, Replacement, SecondRoundRule, second_round};
 use super::{Citation, Edition, Error};
 use crate::outcome::{Determination, Outcome};
 
@@ -20,6 +19,7 @@ const TIE: Citation = Citation::elections("113-9");
 /// Art. 113-10: the candidate with the most votes is elected.
 const PLURALITY: Citation = Citation::elections("113-10");
 
+/// The day on which the amendment was adopted. No edition begins between it and 5 June, when it took effect.
 const ELECTED_FROM: Date = date(2021, 5, 24);
 const REPEAT_VOTING_FROM: Date = date(2026, 7, 1);
 
@@ -56,12 +56,16 @@ pub(super) fn decide_first_round(
     Ok(determination)
 }
 
-/// Decides the repeat voting after a tie. No available text covers a withdrawal or another tie, so both are questions.
+/// Decides the repeat voting after a tie. The law covers neither a withdrawal nor another tie, so both are questions.
 pub(super) fn decide_second_round(
     tally: &ConstituencyCount,
     previous: Option<&PreviousRound>,
     edition: &Edition,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
-    second_round(tally, previous, &SecondRoundRule::from_edition(edition, TIE, TIE, TIE), replay)
+    let mut rule = SecondRoundRule::from_edition(edition, TIE, TIE, TIE);
+    if edition.release().is_none() {
+        (rule.replacement, rule.repeat_election) = (Replacement::Open(TIE), None);
+    }
+    second_round(tally, previous, &rule, replay)
 }

@@ -7,6 +7,7 @@ use jiff::civil::{Date, date};
 use super::base::build_determination;
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::electorate::missing_figure_outcome;
+use super::recall;
 use super::referendum::{self, check_quorum};
 use super::replay::{Answer, Replay};
 use super::{Citation, Edition};
@@ -16,8 +17,11 @@ use crate::election::{ContestKind, Region};
 use crate::outcome::{Determination, Outcome, Step, Value};
 use crate::share::Threshold;
 
-/// The first edition in which Art. 95 orders repeat voting in an annulled territorial unit.
-const REPEAT_VOTING_IN_UNITS: Date = date(2007, 5, 21);
+/// Returns `true` if Art. 95 orders repeat voting in an annulled territorial unit.
+fn has_repeat_voting_in_units(edition: &Edition) -> bool {
+    edition.in_force_from() >= if edition.release().is_some() { date(2007, 5, 21) } else { date(2007, 6, 20) }
+}
+
 /// The first edition in which Art. 95 also covers constituencies, and allows one month.
 const REPEAT_VOTING_IN_CONSTITUENCIES: Date = date(2023, 1, 1);
 
@@ -28,7 +32,7 @@ pub enum RepeatVoting {
     Required,
     /// A repeat election follows instead.
     Excluded,
-    /// A repeat election follows, unless the decision orders repeat voting.
+    /// A repeat election follows, unless the decision orders repeat voting. Only releases up to 0.7 assumed that.
     Allowed,
     /// The law is silent, so the decision has to say it.
     Unstated,
@@ -48,10 +52,22 @@ impl RepeatVoting {
 pub fn annulment_rule(kind: &ContestKind, area: Area, edition: &Edition) -> (Citation, RepeatVoting) {
     use RepeatVoting::{Allowed, Excluded, Required, Unstated};
     let since = edition.in_force_from();
-    let (has_units, has_constituencies) = (since >= REPEAT_VOTING_IN_UNITS, since >= REPEAT_VOTING_IN_CONSTITUENCIES);
+    let (has_units, has_constituencies) =
+        (has_repeat_voting_in_units(edition), since >= REPEAT_VOTING_IN_CONSTITUENCIES);
+    let is_current = edition.release().is_none();
+    let is_in_part_of_new_law = is_current && Edition::has_kurultai(since) && area != Area::Constituency;
     let (article, rule) = match (kind, area) {
         (ContestKind::Custom(_), _) => return (Citation::custom(), Unstated),
+        (ContestKind::Recall, _) => return (recall::RECALL, Unstated),
+        (ContestKind::Referendum { .. }, _) if is_current => return (Citation::referendum("31(5)"), Unstated),
         (ContestKind::Referendum { .. }, _) => return (referendum::RESULT, Unstated),
+        // Art. 44 orders no repeat voting. Art. 68(3) and 95(1) do, in cases that only the decision can name.
+        (ContestKind::President | ContestKind::MajilisList, _) if is_in_part_of_new_law => ("44(1-1)", Unstated),
+        _ if is_in_part_of_new_law => ("44(2-1)", Unstated),
+        // Art. 95(1) orders repeat voting, and Art. 96(1) a repeat election.
+        (ContestKind::MajilisConstituency, Area::Constituency) if is_current && has_constituencies => {
+            ("95(1)", Unstated)
+        }
         (ContestKind::Akim, _) => ("113-11", if area == Area::Constituency { Excluded } else { Unstated }),
         (ContestKind::Maslikhat { .. }, Area::Station | Area::Region) => ("14", Unstated),
         (ContestKind::MajilisList, Area::Constituency) if has_units => ("96", Excluded),
@@ -72,10 +88,12 @@ pub fn annulment_rule(kind: &ContestKind, area: Area, edition: &Edition) -> (Cit
 
 /// Returns the months within which the repeat voting is held, if the law sets a term.
 pub fn repeat_voting_months(kind: &ContestKind, area: Area, edition: &Edition) -> Option<i8> {
-    match (kind, annulment_rule(kind, area, edition).1) {
-        (_, RepeatVoting::Unstated | RepeatVoting::Excluded) => None,
+    let has_month = edition.in_force_from() >= REPEAT_VOTING_IN_CONSTITUENCIES;
+    match (kind, annulment_rule(kind, area, edition)) {
+        (_, (_, RepeatVoting::Excluded)) => None,
+        (_, (citation, RepeatVoting::Unstated)) if !["44(1-1)", "95(1)"].contains(&&*citation.article) => None,
         (ContestKind::President, _) => Some(2),
-        _ => (edition.in_force_from() >= REPEAT_VOTING_IN_CONSTITUENCIES).then_some(1),
+        _ => has_month.then_some(1),
     }
 }
 
@@ -84,11 +102,12 @@ pub(super) fn leave_open(tally: &ConstituencyCount, edition: &Edition) -> Determ
     let citation = match tally.contest.kind {
         ContestKind::Custom(_) => Citation::custom(),
         ContestKind::Referendum { .. } => referendum::RESULT,
+        ContestKind::Recall => recall::RECALL,
         ContestKind::President => Citation::elections("64"),
         ContestKind::Senate => Citation::elections("80"),
         ContestKind::Maslikhat { .. } => Citation::elections("110"),
         ContestKind::Akim => Citation::elections("113-9"),
-        ContestKind::MajilisList if edition.in_force_from() < REPEAT_VOTING_IN_UNITS => Citation::elections("12"),
+        ContestKind::MajilisList if !has_repeat_voting_in_units(edition) => Citation::elections("12"),
         ContestKind::MajilisList | ContestKind::MajilisConstituency => Citation::elections("96"),
     };
     let trace = Trace { steps: vec![citation.step("annulled-seat-open")], flags: Vec::new() };

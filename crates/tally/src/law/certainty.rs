@@ -130,9 +130,7 @@ fn constituency_certainty(
         stations: None,
         turning: Vec::new(),
     };
-    let is_question =
-        matches!(case.contest.kind, ContestKind::Referendum { .. } | ContestKind::Custom(CustomRule::Question { .. }));
-    if is_question {
+    if case.contest.kind.is_question() {
         result.certain = question_is_certain(case, &tally, determination, missing, edition);
         return Some(result);
     }

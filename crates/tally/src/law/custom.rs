@@ -184,6 +184,7 @@ pub(super) fn decide_second_round(
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
     let rule = SecondRoundRule {
+        conditions: None,
         citation: Citation::custom(),
         replacement: Replacement::NextByVotes(Citation::custom()),
         repeat_election: None,

@@ -14,7 +14,8 @@ use super::referendum::Regions;
 use super::replay::{Replay, unused_decision_error};
 use super::rounds::{PreviousRound, validate_ballot};
 use super::{
-    Citation, Edition, Error, akim, annulment, custom, majilis, maslikhat, others, president, referendum, senate,
+    Citation, Edition, Error, akim, annulment, custom, majilis, maslikhat, others, president, recall, referendum,
+    senate,
 };
 use crate::count::ContestSums;
 use crate::election::{Constituency, Contest, ContestKind, Election, Region, Role, Round};
@@ -244,7 +245,7 @@ fn first_round(
 ) -> Result<Determination, Error> {
     match &tally.contest.kind {
         ContestKind::Custom(_) => {}
-        ContestKind::Referendum { .. } => tally.validate_question()?,
+        ContestKind::Referendum { .. } | ContestKind::Recall => tally.validate_question()?,
         ContestKind::MajilisList | ContestKind::Maslikhat { .. } => tally.validate_contenders()?,
         _ => {
             tally.validate_contenders()?;
@@ -273,6 +274,7 @@ fn first_round(
             };
             referendum::decide(tally, &regions, edition, replay)
         }
+        ContestKind::Recall => recall::decide(tally, edition, replay),
         ContestKind::Custom(rule) => custom::decide_first_round(tally, (rule, edition), nation, replay),
     }
 }
@@ -358,7 +360,6 @@ pub fn validate_kind(contest: &Contest, edition: &Edition) -> Result<(), Error> 
     };
     let allows_runoff = match &contest.kind {
         ContestKind::President => true,
-        ContestKind::MajilisList => false,
         ContestKind::MajilisConstituency => {
             let Provision { value, at, source } = edition.constituency_rule();
             if *value == ConstituencyRule::None {
@@ -377,9 +378,9 @@ pub fn validate_kind(contest: &Contest, edition: &Edition) -> Result<(), Error> 
             return Err(Error::AkimNotElected { contest: contest.id.clone() });
         }
         ContestKind::Akim => akim::has_repeat_voting(edition),
-        // Before 2004, a commission may have ruled that a majority is required, with a second round otherwise.
         ContestKind::Maslikhat { .. } => {
-            edition.maslikhat_repeat_voting().value || edition.maslikhat_seats().value == MaslikhatSeats::NotAtHand
+            edition.maslikhat_repeat_voting().value
+                || matches!(edition.maslikhat_seats().value, MaslikhatSeats::Majority | MaslikhatSeats::NotAtHand)
         }
         ContestKind::Referendum { .. } => {
             let Provision { value, at, source } = edition.referendum_rule();
@@ -388,6 +389,8 @@ pub fn validate_kind(contest: &Contest, edition: &Edition) -> Result<(), Error> 
             }
             false
         }
+        ContestKind::Recall if !edition.has_recall() => return Err(Error::NoRecall { contest: contest.id.clone() }),
+        ContestKind::MajilisList | ContestKind::Recall => false,
         ContestKind::Custom(rule) => matches!(rule, CustomRule::Majority { runoff: true, .. }),
     };
     if contest.round != Round::First && !allows_runoff {

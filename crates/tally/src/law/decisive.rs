@@ -109,11 +109,13 @@ impl<'a> ComparisonBuilder<'a> {
     }
 
     fn comparisons(&self, min_seats: u64) -> Option<Vec<SparseComparison<'a>>> {
-        const UNSUPPORTED_STEPS: [&str; 6] = [
+        const UNSUPPORTED_STEPS: [&str; 8] = [
             "decided-by-lot",
             "decided-by-ruling",
             "reading-chosen",
             "second-round-tied",
+            "runoff-share-reached",
+            "runoff-share-missed",
             "nobody-took-part",
             "equal-votes-for-seats",
         ];

@@ -2,11 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use jiff::civil::{Date, date};
 use serde::{Deserialize, Serialize};
 
-use super::ContestResult;
-use crate::election::{ContestKind, Election};
+use super::{ContestResult, Edition};
+use crate::election::Election;
 use crate::finding::{Code, Finding, Severity};
 use crate::outcome::{ListSeats, Outcome, Value};
 use crate::text::Id;
@@ -18,25 +17,8 @@ pub enum Seating {
     ListOrder,
     /// The party's decision after the vote.
     PartyChoice,
-    /// The text of the law in force on that day is not available.
+    /// The law has no rule, or a release up to 0.7 did not have its text.
     NotEstablished,
-}
-
-impl Seating {
-    /// Returns the rule for a kind of contest under the edition that came into force on `edition_from`.
-    pub fn new(kind: &ContestKind, edition_from: Date) -> Self {
-        match kind {
-            // Law on Elections, Art. 97-1(4), as amended on 14 April 2004.
-            ContestKind::MajilisList if edition_from == date(2004, 4, 14) => Self::ListOrder,
-            // Art. 97-1 as in force since 5 November 2022. It is not known which amendment after 2004 introduced this
-            // rule.
-            ContestKind::MajilisList if edition_from >= date(2022, 11, 5) => Self::PartyChoice,
-            // Art. 111-1, since maslikhats have had lists. A custom rule only allocates seats, so the deputies must be
-            // named explicitly.
-            ContestKind::Maslikhat { .. } | ContestKind::Custom(_) => Self::PartyChoice,
-            _ => Self::NotEstablished,
-        }
-    }
 }
 
 /// The candidates of a party list.
@@ -108,12 +90,11 @@ pub enum Basis {
 }
 
 impl ListDeputies {
-    /// Returns the deputies of each list that won seats, under the edition that came into force on `edition_from`.
-    /// Returns none if there are no `lists`.
-    pub fn all(election: &Election, edition_from: Date, results: &[ContestResult], lists: &[PartyList]) -> Vec<Self> {
+    /// Returns the deputies of each list that won seats. Returns none if there are no `lists`.
+    pub fn all(election: &Election, edition: &Edition, results: &[ContestResult], lists: &[PartyList]) -> Vec<Self> {
         let mut all = Vec::new();
         for (contest, result) in election.contests.iter().zip(results).filter(|_| !lists.is_empty()) {
-            let seating = Seating::new(&contest.kind, edition_from);
+            let seating = edition.seating(&contest.kind);
             for determination in &result.determinations {
                 let Outcome::Seats { seats, .. } = &determination.outcome else { continue };
                 let won = seats.iter().filter(|won| won.seats > 0);

@@ -6,10 +6,11 @@
 
 use std::sync::LazyLock;
 
-use jiff::civil::Date;
+use jiff::civil::{Date, date};
 use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 
+use super::deputies::Seating;
 use crate::citation::{Act, Citation};
 use crate::election::{ContestKind, Election};
 use crate::rules::Base;
@@ -50,7 +51,7 @@ pub enum Evidence {
     Text,
     /// The value is inferred from legal texts or official results, but is not stated explicitly.
     Inferred,
-    /// The value has not been checked against a text. No outcome depends on such a value.
+    /// The value was not checked against a text. Only releases up to 0.7 had such values.
     Recalled,
 }
 
@@ -97,8 +98,10 @@ pub enum ConstituencyRule {
 /// How the deputies of maslikhats are elected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MaslikhatSeats {
-    /// The text of the law is not available.
+    /// Releases up to 0.7 did not have the text of the law, and asked for a ruling.
     NotAtHand,
+    /// In constituencies, by majority. Otherwise a second round follows.
+    Majority,
     /// In constituencies, by plurality.
     Constituencies,
     /// All by party lists.
@@ -126,7 +129,7 @@ pub enum SingleList {
 /// The rule that applies if a second round is tied.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum SecondRoundTie {
-    /// The law is silent, or its text is not available.
+    /// Releases up to 0.7 did not have the text of the law, and asked for a ruling.
     Silent,
     /// The election is repeated with new nominations.
     RepeatElection,
@@ -159,6 +162,17 @@ pub enum Known {
     No,
 }
 
+/// What follows if a candidate drops out of a second round.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum DropOut {
+    /// Nobody takes the place, and the candidate who is left needs more than half of the votes.
+    Nobody,
+    /// The candidate with the next most votes takes the place.
+    NextByVotes,
+    /// Releases up to 0.7 did not have the text of the law, and asked for a ruling.
+    NotAtHand,
+}
+
 /// The rules for party lists in a maslikhat election.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MaslikhatLists {
@@ -185,7 +199,12 @@ struct Values {
     senate_quorum: Provision<SenateQuorum>,
     base: Provision<Base>,
     against_all: Provision<bool>,
-    law_on_elections: Provision<Known>,
+    drop_out: DropOut,
+    postpones_sole_candidate: bool,
+    runoff_least: Option<Provision<Threshold>>,
+    maslikhat_runoff_least: Option<Provision<Threshold>>,
+    list_seating: Seating,
+    has_recall: bool,
     parliament_majority: Provision<LaidDownIn>,
     second_round_tie: Provision<SecondRoundTie>,
     maslikhat_seats: Provision<MaslikhatSeats>,
@@ -238,14 +257,15 @@ static EDITIONS: LazyLock<Result<Vec<Edition>, DataError>> = LazyLock::new(|| pa
 pub enum Release {
     /// Releases up to 0.6, which also left a tie in a Majilis constituency to a lot or a ruling.
     V0_6,
-    /// Release 0.7, which took the shares of lists of the ballots even if each voter had several votes.
+    /// Release 0.7, which lacked many wordings of the law.
     V0_7,
 }
 
 /// The editions as each [`Release`] had them.
 static FORMER_EDITIONS: LazyLock<Vec<Edition>> = LazyLock::new(|| {
+    let editions = parse_editions(&[include_str!("parameters/release-0.7.toml")]).unwrap_or_default();
     let as_released = |release| {
-        Edition::all().iter().cloned().map(move |mut edition| {
+        editions.iter().cloned().map(move |mut edition| {
             edition.release = Some(release);
             if release == Release::V0_6 {
                 edition.parameters.retain(|parameter| parameter.key != Edition::CONSTITUENCY_TIE);
@@ -263,19 +283,45 @@ impl Edition {
 
     /// Returns the edition in force on `date`, or `None` if `date` precedes the first edition.
     pub fn on(date: Date) -> Option<&'static Self> {
-        Self::all().iter().rev().find(|edition| edition.in_force_from <= date)
+        Self::released_on(date, None)
     }
 
     /// Returns the edition with the given name (`1998`), or the edition in force on the given day (`2023-03-19`).
     pub fn named(name: &str) -> Option<&'static Self> {
-        let named = Self::all().iter().find(|edition| edition.name == name);
-        named.or_else(|| Self::on(name.parse().ok()?))
+        Self::released_as(name, None)
     }
 
-    /// Returns the named edition as an earlier release applied it.
-    pub fn former(name: &str, release: Release) -> Option<&'static Self> {
-        let current = Self::named(name)?;
-        FORMER_EDITIONS.iter().find(|edition| edition.name == current.name && edition.release == Some(release))
+    /// Like [`on`](Self::on), but as an earlier `release` had the law, if there is one.
+    pub fn released_on(date: Date, release: Option<Release>) -> Option<&'static Self> {
+        Self::of_release(release).rfind(|edition| edition.in_force_from <= date)
+    }
+
+    /// Like [`named`](Self::named), but as an earlier `release` had the law, if there is one.
+    pub fn released_as(name: &str, release: Option<Release>) -> Option<&'static Self> {
+        let named = Self::of_release(release).find(|edition| edition.name == name);
+        named.or_else(|| Self::released_on(name.parse().ok()?, release))
+    }
+
+    /// Returns the edition that this one's name selects for a vote on `day`.
+    ///
+    /// A name covers the days that it covered in release 0.7, because stored elections use it: `1998` is the law in
+    /// force on any day until April 2004.
+    #[must_use]
+    pub fn for_day(&'static self, day: Date) -> &'static Self {
+        let is_covered = |former: &Self| self.release.is_none() && former.name == self.name;
+        let in_force = Self::on(day).filter(|in_force| in_force.name != self.name);
+        in_force.filter(|_| Self::released_on(day, Some(Release::V0_7)).is_some_and(is_covered)).unwrap_or(self)
+    }
+
+    /// Returns the `named` edition [for the `day`](Self::for_day), or else the one in force, as far as these are known.
+    pub fn select(named: Option<&'static Self>, day: Option<Date>) -> Option<&'static Self> {
+        let Some(day) = day else { return named };
+        named.map(|edition| edition.for_day(day)).or_else(|| Self::on(day))
+    }
+
+    fn of_release(release: Option<Release>) -> impl DoubleEndedIterator<Item = &'static Self> {
+        let editions = if release.is_some() { &FORMER_EDITIONS } else { Self::all() };
+        editions.iter().filter(move |edition| edition.release == release)
     }
 
     /// Returns the earlier release whose reading of the law this is, if any.
@@ -403,9 +449,49 @@ impl Edition {
         self.values.against_all.value
     }
 
-    /// Returns `true` if the text of the Law on Elections on second rounds, sittings and sole candidates is available.
+    /// Returns `false` for an edition whose Law on Elections an [earlier release](Self::release) did not have.
     pub fn knows_law_on_elections(&self) -> bool {
-        self.values.law_on_elections.value == Known::Yes
+        self.values.drop_out != DropOut::NotAtHand
+    }
+
+    /// Returns what follows if a candidate drops out of a second round that follows a missed majority.
+    pub fn drop_out(&self) -> DropOut {
+        self.values.drop_out
+    }
+
+    /// Returns `true` if an election of this kind is postponed if it has only one candidate.
+    pub fn postpones_sole_candidate(&self, kind: &ContestKind) -> bool {
+        let is_by_majority = match kind {
+            ContestKind::Akim => return true,
+            ContestKind::MajilisConstituency => self.constituency_rule().value == ConstituencyRule::Majority,
+            kind => matches!(kind, ContestKind::President | ContestKind::Senate),
+        };
+        is_by_majority && self.values.postpones_sole_candidate
+    }
+
+    /// Returns the share of the votes that the winner of a second round of this kind needs, if any. More than half of
+    /// the voters must then take part too.
+    pub fn runoff_least(&self, kind: &ContestKind) -> Option<&Provision<Threshold>> {
+        match kind {
+            ContestKind::MajilisConstituency | ContestKind::Senate => self.values.runoff_least.as_ref(),
+            ContestKind::Maslikhat { .. } => self.values.maslikhat_runoff_least.as_ref(),
+            _ => None,
+        }
+    }
+
+    /// Returns how the seats of a list are assigned to its candidates in a contest of this kind.
+    pub fn seating(&self, kind: &ContestKind) -> Seating {
+        match kind {
+            ContestKind::MajilisList => self.values.list_seating,
+            // Art. 111-1. A custom rule only allocates seats, so the deputies must be named explicitly.
+            ContestKind::Maslikhat { .. } | ContestKind::Custom(_) => Seating::PartyChoice,
+            _ => Seating::NotEstablished,
+        }
+    }
+
+    /// Returns `true` if voters can recall a deputy.
+    pub fn has_recall(&self) -> bool {
+        self.values.has_recall
     }
 
     /// Returns the act that defines the majority needed to elect a deputy of Parliament.
@@ -522,7 +608,8 @@ fn parameters_in_force(histories: &[History], day: Date) -> Vec<Parameter> {
 impl Values {
     fn from_parameters(parameters: &[Parameter], on: Date) -> Result<Self, DataError> {
         let reader = Reader { parameters, on };
-        let known = &[("majority", Known::Yes), ("at-hand", Known::Yes), ("not-at-hand", Known::No)];
+        let known = &[("majority", Known::Yes), ("not-at-hand", Known::No)];
+        let drop_out = reader.drop_out()?;
         Ok(Self {
             president_term_years: reader.number("president-term-years")?,
             president_majority: reader.word("president-rule", &[("majority", ())])?,
@@ -548,7 +635,16 @@ impl Values {
             )?,
             base: reader.word("base", &[("ballots", Base::Ballots), ("valid", Base::Valid)])?,
             against_all: reader.word("against-all", &[("yes", true), ("no", false)])?,
-            law_on_elections: reader.word("law-on-elections", known)?,
+            drop_out,
+            postpones_sole_candidate: reader
+                .optional_word("sole-candidate", &[("lawful", false), ("postponed", true)])?
+                .map_or(drop_out == DropOut::NextByVotes, |rule| rule.value),
+            runoff_least: reader.optional_percent("runoff-least-percent")?,
+            maslikhat_runoff_least: reader.optional_percent("maslikhat-runoff-least-percent")?,
+            list_seating: reader.list_seating()?,
+            has_recall: reader
+                .optional_word("recall", &[("none", false), ("deputies", true), ("maslikhats", true)])?
+                .is_some_and(|rule| rule.value),
             parliament_majority: reader.word(
                 "parliament-majority",
                 &[("constitution", LaidDownIn::Constitution), ("elections", LaidDownIn::Elections)],
@@ -561,6 +657,7 @@ impl Values {
                 "maslikhat-seats",
                 &[
                     ("not-at-hand", MaslikhatSeats::NotAtHand),
+                    ("majority", MaslikhatSeats::Majority),
                     ("constituencies", MaslikhatSeats::Constituencies),
                     ("lists", MaslikhatSeats::Lists),
                     ("lists-in-regions", MaslikhatSeats::ListsInRegions),
@@ -607,6 +704,44 @@ impl Reader<'_> {
         self.parse_with(key, |value| words.iter().find(|(word, _)| *word == value).map(|&(_, meaning)| meaning))
     }
 
+    fn optional_word<T: Copy>(
+        &self,
+        key: &'static str,
+        words: &[(&str, T)],
+    ) -> Result<Option<Provision<T>>, DataError> {
+        self.contains(key).then(|| self.word(key, words)).transpose()
+    }
+
+    /// Returns a percentage, unless it is missing or zero.
+    fn optional_percent(&self, key: &'static str) -> Result<Option<Provision<Threshold>>, DataError> {
+        let percent = self.contains(key).then(|| self.percent(key)).transpose()?;
+        Ok(percent.filter(|percent| percent.value.ratio().numerator() > 0))
+    }
+
+    /// Returns `true` for the parameters of releases up to 0.7.
+    fn is_former(&self) -> bool {
+        self.contains("law-on-elections")
+    }
+
+    fn drop_out(&self) -> Result<DropOut, DataError> {
+        let rule = if self.is_former() {
+            self.word("law-on-elections", &[("at-hand", DropOut::NextByVotes), ("not-at-hand", DropOut::NotAtHand)])
+        } else {
+            self.word("runoff-drop-out", &[("nobody", DropOut::Nobody), ("next-by-votes", DropOut::NextByVotes)])
+        };
+        Ok(rule?.value)
+    }
+
+    fn list_seating(&self) -> Result<Seating, DataError> {
+        let words = &[("list-order", Seating::ListOrder), ("party-choice", Seating::PartyChoice)];
+        Ok(match self.optional_word("list-seating", words)? {
+            Some(rule) => rule.value,
+            None if self.is_former() && self.on == date(2004, 4, 14) => Seating::ListOrder,
+            None if self.is_former() && self.on >= date(2022, 11, 5) => Seating::PartyChoice,
+            None => Seating::NotEstablished,
+        })
+    }
+
     fn single_list(&self) -> Result<Provision<SingleList>, DataError> {
         let Provision { value: all_seats, at, source } =
             self.word("single-list", &[("all-seats", true), ("next-list", false)])?;
@@ -651,7 +786,13 @@ impl Reader<'_> {
 impl Election {
     /// Returns the edition of the law that the election names, if any.
     pub fn named_edition(&self) -> Option<&'static Edition> {
-        Edition::named(self.edition.as_ref()?)
+        Some(Edition::named(self.edition.as_ref()?)?.for_day(self.date))
+    }
+
+    /// Returns the edition that the election names, or else the one in force on its day, as `release` had it.
+    pub fn edition_in(&self, release: Option<Release>) -> Option<&'static Edition> {
+        let named = self.edition.as_ref().and_then(|name| Edition::released_as(name, release));
+        named.map(|edition| edition.for_day(self.date)).or_else(|| Edition::released_on(self.date, release))
     }
 }
 
@@ -672,9 +813,10 @@ mod tests {
 
     #[test]
     fn selects_edition_by_date() {
-        assert_eq!(on("1999-10-10").name(), "1998");
-        assert_eq!(on("2004-04-13").base().value, Base::Ballots);
-        assert_eq!(on("2004-04-14").base().value, Base::Valid);
+        assert_eq!(on("1999-01-10").name(), "1998");
+        assert_eq!(on("1999-10-10").name(), "1999");
+        assert_eq!(on("2004-04-14").base().value, Base::Ballots);
+        assert_eq!(on("2004-04-15").base().value, Base::Valid);
         assert_eq!(on("2004-09-19").list_seats().value, 10);
         assert_eq!(on("2021-01-10").list_seats().value, 98);
         assert_eq!(on("2021-01-10").list_bar().value, Threshold::NotLessThan(Ratio::new(7, 100).unwrap()));
@@ -693,14 +835,8 @@ mod tests {
             })
             .sum();
         assert!(values > 50);
-        let parameters = Edition::all().iter().flat_map(|edition| &edition.parameters);
-        for parameter in parameters.filter(|parameter| parameter.sure == Evidence::Recalled) {
-            assert!(
-                ["president-term-years", "appointed-senators"].contains(&parameter.key.as_str()),
-                "{}",
-                parameter.key
-            );
-        }
+        let mut parameters = Edition::all().iter().flat_map(|edition| &edition.parameters);
+        assert_eq!(parameters.find(|parameter| parameter.sure == Evidence::Recalled), None);
     }
 
     #[test]
@@ -728,6 +864,15 @@ mod tests {
         let mut names: Vec<&str> = Edition::all().iter().map(Edition::name).collect();
         names.dedup();
         assert_eq!(names.len(), Edition::all().len());
+    }
+
+    #[test]
+    fn name_covers_later_amendments_on_their_days() {
+        let name = |named, day: &str| Edition::named(named).unwrap().for_day(day.parse().unwrap()).name();
+        assert_eq!(name("1998", "1999-01-10"), "1998");
+        assert_eq!(name("1998", "1999-10-10"), "1999");
+        assert_eq!(name("1998", "2004-09-19"), "1998");
+        assert_eq!(name("2023", "2023-03-19"), "2023-03-19");
     }
 
     #[test]

@@ -119,8 +119,14 @@ pub enum Error {
         found: u64,
     },
     /// The edition has no elections of akims.
-    #[error("contest `{contest}`: the voters have elected akims only since 24 May 2021")]
+    #[error("contest `{contest}`: the voters have elected akims only since 5 June 2021")]
     AkimNotElected {
+        /// The contest.
+        contest: Id,
+    },
+    /// A recall was held before the law had one.
+    #[error("contest `{contest}`: the voters can recall a deputy only since 5 November 2022")]
+    NoRecall {
         /// The contest.
         contest: Id,
     },

@@ -57,7 +57,7 @@ pub(super) fn decide_first_round(
         threshold: Threshold::MAJORITY,
         citation: edition.constituency_rule().at.clone(),
         fallback: if has_law_text { Fallback::RunoffWithConflict(REPEAT_ELECTION) } else { Fallback::Runoff },
-        postponement: has_law_text.then_some(POSTPONEMENT),
+        postponement: edition.postpones_sole_candidate(&tally.contest.kind).then_some(POSTPONEMENT),
     };
     decide_majority_round(tally, edition, &rule, replay)
 }
@@ -71,6 +71,7 @@ pub(super) fn decide_second_round(
 ) -> Result<Determination, Error> {
     let rule = match edition.constituency_repeat_voting() {
         Some(at) => SecondRoundRule {
+            conditions: None,
             citation: at.clone(),
             replacement: Replacement::NotReplaced(at.clone()),
             repeat_election: Some(REPEAT_ELECTION_AFTER_TIE),
@@ -80,7 +81,8 @@ pub(super) fn decide_second_round(
             edition.constituency_rule().at.clone(),
             REPEAT_VOTING,
             REPEAT_ELECTION,
-        ),
+        )
+        .with_conditions(tally, edition, (Some(Citation::elections("95(3)")), Citation::elections("97(2)"))),
     };
     second_round(tally, previous, &rule, replay)
 }

@@ -1,18 +1,20 @@
 //! Elections of deputies to maslikhats.
 //!
-//! From 2018, party lists filled all seats. Since November 2022, they fill half of the seats in a region, a city of
-//! republican significance or the capital, and all other seats are filled in single-member constituencies. One
-//! maslikhat can therefore have two contests. If a contest does not specify how its seats are filled, this is inferred
-//! from its number of seats.
+//! Until April 2004 a majority was needed, and then the most votes. From 2019, party lists filled all seats. Since
+//! November 2022, they fill half of the seats in a region, a city of republican significance or the capital, and all
+//! other seats are filled in single-member constituencies. One maslikhat can therefore have two contests. If a contest
+//! does not specify how its seats are filled, this is inferred from its number of seats.
 
-use super::base::{determine, missing_figure_determination, record_base, resolve_base};
+use super::annulment::decide_quorum;
+use super::base::{decide_with_edition_base, determine, missing_figure_determination, record_base, resolve_base};
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::edition::{MaslikhatLists, MaslikhatSeats, Provision};
+use super::electorate::eligible_voters;
 use super::lists::ListRule;
 use super::plurality::{elect_by_plurality, tie_step};
 use super::replay::{Answer, Replay};
 use super::rounds::{
-    FirstRoundRule, PreviousRound, Replacement, SecondRoundRule, call_runoff, first_round, second_round,
+    Fallback, FirstRoundRule, PreviousRound, Replacement, SecondRoundRule, call_runoff, first_round, second_round,
 };
 use super::{Citation, Edition, Error};
 use crate::election::{Contest, ContestKind, FilledBy, Level};
@@ -25,6 +27,9 @@ use crate::share::Threshold;
 /// Art. 111-1: seats are allocated by quota, integer parts and largest remainders. Ties go to the list registered
 /// earlier.
 const DISTRIBUTION: Citation = Citation::elections("111-1");
+
+/// Art. 109, until April 2004: repeat voting requires more than two candidates.
+const REPEAT_VOTING: Citation = Citation::elections("109");
 
 /// Returns `true` if a contest uses party lists, either explicitly or because a constituency has more than one seat.
 pub(super) fn uses_lists(contest: &Contest) -> bool {
@@ -66,6 +71,7 @@ pub(super) fn decide_first_round(
         (MaslikhatSeats::NotAtHand, _) => {
             determine(tally, |trace| decide_with_unknown_rule(tally, &rule.at, trace, replay))
         }
+        (MaslikhatSeats::Majority, _) => decide_by_majority(tally, edition, replay),
         (_, Some(lists)) => {
             let mut determination = decide_lists(tally, lists, edition, replay)?;
             if rule.value == MaslikhatSeats::ListsInRegions && level.is_none() {
@@ -86,6 +92,25 @@ pub(super) fn decide_first_round(
             decide_constituency(tally, edition, trace, replay)
         }),
     }
+}
+
+/// Decides a constituency by majority (Art. 9(2), 109 and 111, until April 2004).
+fn decide_by_majority(
+    tally: &ConstituencyCount,
+    edition: &Edition,
+    replay: &mut Replay,
+) -> Result<Determination, Error> {
+    tally.validate_seats(1)?;
+    let citation = &edition.maslikhat_seats().at;
+    let rule =
+        FirstRoundRule { fallback: Fallback::RunoffOpenWithTwo(REPEAT_VOTING), ..FirstRoundRule::majority(citation) };
+    decide_with_edition_base(tally, edition, citation, replay, |base, trace, replay| {
+        if edition.runoff_least(&tally.contest.kind).is_some() {
+            let entitled = eligible_voters(tally, None, citation, trace)?;
+            decide_quorum(tally, (base, entitled), Threshold::MAJORITY, citation, trace, replay)?;
+        }
+        first_round(tally, base, &rule, trace, replay)
+    })
 }
 
 fn decide_lists(
@@ -140,17 +165,21 @@ pub(super) fn decide_second_round(
     let Provision { value: after_equal_votes, at, .. } = edition.maslikhat_repeat_voting();
     let rule = if *after_equal_votes {
         SecondRoundRule {
+            conditions: None,
             citation: at.clone(),
             replacement: Replacement::NotReplaced(at.clone()),
             repeat_election: None,
         }
     } else {
-        SecondRoundRule::from_edition(edition, at.clone(), at.clone(), at.clone())
+        let rule = SecondRoundRule::from_edition(edition, at.clone(), REPEAT_VOTING, at.clone());
+        let conditions = (Some(Citation::elections("109(3)")), Citation::elections("111(2)"));
+        // Art. 110 does not mention a tie.
+        SecondRoundRule { repeat_election: None, ..rule.with_conditions(tally, edition, conditions) }
     };
     second_round(tally, previous, &rule, replay)
 }
 
-/// Decides a constituency when the text of the law is not available.
+/// Decides a constituency as releases up to 0.7 did, which lacked the text of the law before 2004.
 ///
 /// The rule was either plurality, or majority with a second round. A candidate with a majority wins under both.
 /// Otherwise a recorded ruling must select the rule.

@@ -54,6 +54,9 @@ pub const STEPS: &[(&str, &[&str])] = &[
     ("second-round-candidates", &["options"]),
     ("pair-incomplete", &["options"]),
     ("second-round-elected", &["option", "votes", "other", "other_votes"]),
+    ("runoff-share-reached", &["option", "votes"]),
+    ("runoff-share-missed", &["option", "votes"]),
+    ("two-candidates-open", &[]),
     ("second-round-tied", &["options", "votes"]),
     ("repeat-election", &[]),
     // The Senate election was not valid.
@@ -151,8 +154,6 @@ pub const FLAGS: &[(&str, &[&str])] = &[
     // There is one candidate, and the law requires such an election to be postponed.
     ("one-candidate-against-law-on-elections", &["option"]),
     ("akim-election-postponed", &[]),
-    // Only one candidate is left in the second round. The rule that a majority then elects is inferred.
-    ("alone-in-second-round", &[]),
     // A second round has no first round, so its candidates cannot be verified.
     ("first-round-not-given", &[]),
     // The quorum of electors is interpreted as applying to the second round too.
@@ -218,6 +219,8 @@ pub const WORDS: &[&str] = &[
     "reading-more-than-half",
     "reading-next-by-votes",
     "reading-nobody-replaces",
+    "reading-runoff",
+    "reading-repeat-election",
     "outcome-elected",
     "outcome-runoff",
     "outcome-repeat-election",

@@ -28,11 +28,13 @@ mod others;
 mod plurality;
 mod president;
 mod ranked;
+mod recall;
 mod referendum;
 mod replay;
 mod rounds;
 mod seat_range;
 mod senate;
+mod terms;
 #[cfg(test)]
 mod tests;
 mod weights;
@@ -46,8 +48,8 @@ pub use certainty::{Certainty, OptionStanding, Standing, certainty};
 pub use decide::validate_kind;
 pub use decide::{Case, ContestResult, decide, decide_election};
 pub use edition::{
-    ConstituencyRule, DataError, Edition, Evidence, Known, LaidDownIn, MaslikhatLists, MaslikhatSeats, Parameter,
-    Provision, Release, SecondRoundTie, SenateQuorum, SingleList,
+    ConstituencyRule, DataError, DropOut, Edition, Evidence, Known, LaidDownIn, MaslikhatLists, MaslikhatSeats,
+    Parameter, Provision, Release, SecondRoundTie, SenateQuorum, SingleList,
 };
 pub use effect::{ChangedOutcome, Effect, effect};
 pub use effect::{former_effect, standing_decisions};
@@ -58,3 +60,4 @@ pub use maslikhat::has_lists;
 pub use ranked::keep_paths;
 pub use replay::open_questions;
 pub use seat_range::SeatRange;
+pub use terms::last_day_for_by_election;

@@ -15,7 +15,7 @@ const REPEAT_ELECTION: Citation = Citation::elections("64(1)");
 /// Art. 61: if fewer than two candidates remain, the election is postponed by up to two months, with new nominations.
 const POSTPONEMENT: Citation = Citation::elections("61");
 
-/// Decides the first round (Art. 41(4)). A candidate needs more than half of the votes of those who took part.
+/// Decides the first round (Art. 41(5)). A candidate needs more than half of the votes of those who took part.
 /// Otherwise the top two go to a second round.
 pub(super) fn decide_first_round(
     tally: &ConstituencyCount,
@@ -29,7 +29,7 @@ pub(super) fn decide_first_round(
         threshold: Threshold::MAJORITY,
         citation: edition.president_majority().at.clone(),
         fallback: if has_law_text { Fallback::RunoffWithConflict(REPEAT_VOTING) } else { Fallback::Runoff },
-        postponement: has_law_text.then_some(POSTPONEMENT),
+        postponement: edition.postpones_sole_candidate(&tally.contest.kind).then_some(POSTPONEMENT),
     };
     decide_majority_round(tally, edition, &rule, replay)
 }

@@ -16,11 +16,8 @@ use crate::rules::quorum::quorum;
 use crate::share::Threshold;
 use crate::text::{Id, Language};
 
-/// Art. 91(1): a referendum is valid if more than half of the eligible citizens took part. A question is adopted if
-/// more than half of those who took part voted in favour.
-const QUORUM_AND_MAJORITY: Citation = Citation::constitution("91(1)");
-/// Art. 31: the same applies to every question. A citizen took part if their ballot was found in the boxes, even if it
-/// is invalid. From 2008, a constitutional amendment also needs a majority in at least two thirds of the regions.
+/// Art. 31: the quorum and the majority apply to every question. A citizen took part if their ballot was found in the
+/// boxes, even if it is invalid. A constitutional amendment also needs a majority in two thirds of the regions.
 pub(super) const RESULT: Citation = Citation::referendum("31");
 
 /// The inputs for the regional majority requirement.
@@ -35,17 +32,19 @@ pub(super) struct Regions<'a> {
     pub announced: Option<&'a AnnouncedRegions>,
 }
 
-/// Decides one question.
+/// Decides one question. It is valid if more than half of the eligible citizens took part, and adopted if more than
+/// half of those voted in favour (Constitution, Art. 91(1); since July 2026, Art. 92).
 pub(super) fn decide(
     tally: &ConstituencyCount,
     regions: &Regions,
     edition: &Edition,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
+    let citation = &edition.referendum_rule().at;
     decide_with_base(tally, Base::Ballots, &RESULT, replay, |took_part, trace, replay| {
-        let entitled = eligible_voters(tally, None, &QUORUM_AND_MAJORITY, trace)?;
-        decide_quorum(tally, (took_part, entitled), Threshold::MAJORITY, &QUORUM_AND_MAJORITY, trace, replay)?;
-        if !check_adoption(tally, took_part, Threshold::MAJORITY, &QUORUM_AND_MAJORITY, trace) {
+        let entitled = eligible_voters(tally, None, citation, trace)?;
+        decide_quorum(tally, (took_part, entitled), Threshold::MAJORITY, citation, trace, replay)?;
+        if !check_adoption(tally, took_part, Threshold::MAJORITY, citation, trace) {
             return Ok(Outcome::NotAdopted);
         }
         match edition.referendum_regions() {

@@ -3,9 +3,12 @@
 
 use std::cmp::Reverse;
 
+use super::DropOut;
+use super::annulment::decide_quorum;
 use super::base::{base_citation, decide_with_edition_base, determine, record_base};
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::edition::{Provision, SecondRoundTie};
+use super::electorate::eligible_voters;
 use super::plurality::tie_step;
 use super::replay::{Answer, Replay};
 use super::{Citation, Edition, Error};
@@ -18,10 +21,6 @@ use crate::share::Threshold;
 use crate::sort::CompactSort;
 use crate::text::Id;
 
-/// Art. 81(2), until April 2004: a sole candidate in repeat voting needs more than half of the votes. This was verified
-/// only against the wording for Senate elections.
-const SOLE_CANDIDATE: Citation = Citation::elections("81(2)");
-
 /// The rule for a first round.
 pub(super) struct FirstRoundRule {
     /// The share of the votes needed to win.
@@ -30,7 +29,7 @@ pub(super) struct FirstRoundRule {
     pub(super) citation: Citation,
     /// The procedure if nobody is elected.
     pub(super) fallback: Fallback,
-    /// The provision that postpones an election with one candidate, or `None` if no available text has one.
+    /// The provision that postpones an election with one candidate, or `None` if that is lawful.
     pub(super) postponement: Option<Citation>,
 }
 
@@ -55,6 +54,8 @@ pub(super) enum Fallback {
     RunoffWithConflict(Citation),
     /// A second round, unless there are only two contenders, in which case the election is repeated.
     RunoffUnlessTwo(Citation),
+    /// A second round. If there are only two contenders, the cited provision orders neither that nor a repeat election.
+    RunoffOpenWithTwo(Citation),
     /// No further round.
     NoRunoff,
 }
@@ -141,7 +142,13 @@ fn decide_without_majority(
         Fallback::RunoffWithConflict(citation) if contenders.len() == 2 => {
             trace.add_flag(citation.step("two-candidates-conflict"));
         }
-        Fallback::Runoff | Fallback::RunoffWithConflict(_) | Fallback::RunoffUnlessTwo(_) => {}
+        Fallback::RunoffOpenWithTwo(citation) if contenders.len() == 2 => {
+            trace.add_step(citation.step("two-candidates-open"));
+            if replay.choose_reading(tally, trace, citation, &["runoff", "repeat-election"])? == "repeat-election" {
+                return Ok(Outcome::RepeatElection);
+            }
+        }
+        _ => {}
     }
     call_runoff(tally, contenders, &rule.citation, trace, replay)
 }
@@ -184,8 +191,18 @@ pub(super) struct SecondRoundRule {
     pub(super) citation: Citation,
     /// The rule for replacing a candidate who drops out.
     pub(super) replacement: Replacement,
-    /// The provision that repeats the election after a tie, or `None` if no available text covers a tie.
+    /// The provision that repeats the election after a tie, or `None` if the law is silent.
     pub(super) repeat_election: Option<Citation>,
+    /// The further conditions that held until May 1999.
+    pub(super) conditions: Option<RunoffConditions>,
+}
+
+/// A quorum of more than half of the voters, and the least share of the votes that elects.
+pub(super) struct RunoffConditions {
+    /// The provision of the quorum, or `None` if the caller checks it.
+    pub(super) quorum: Option<Citation>,
+    pub(super) least: Provision<Threshold>,
+    pub(super) base: Provision<Base>,
 }
 
 /// The rule for replacing a candidate who drops out of a second round, with its citation.
@@ -194,20 +211,29 @@ pub(super) enum Replacement {
     NextByVotes(Citation),
     /// There is no replacement, and the remaining candidate is elected without a vote.
     NotReplaced(Citation),
-    /// The text is not available. Contains the provision that calls the second round, and the base of the percentages.
+    /// There is no replacement, and the remaining candidate needs more than half of the given base.
+    Alone(Citation, Provision<Base>),
+    /// The law provides no replacement, and does not say what follows.
+    Open(Citation),
+    /// Releases up to 0.7 did not have the text. Contains the provision that calls the second round, and the base of
+    /// the percentages.
     Unknown(Citation, Provision<Base>),
 }
 
 impl Replacement {
     fn citation(&self) -> &Citation {
-        let (Self::NextByVotes(at) | Self::NotReplaced(at) | Self::Unknown(at, _)) = self;
+        let (Self::NextByVotes(at)
+        | Self::NotReplaced(at)
+        | Self::Alone(at, _)
+        | Self::Open(at)
+        | Self::Unknown(at, _)) = self;
         at
     }
 }
 
 impl SecondRoundRule {
     /// Creates the rule for an edition. `repeat_voting` cites the replacement of candidates and `repeat_election` cites
-    /// the repetition after a tie. Each is used only if the edition has that text.
+    /// the repetition after a tie.
     pub(super) fn from_edition(
         edition: &Edition,
         citation: Citation,
@@ -216,14 +242,34 @@ impl SecondRoundRule {
     ) -> Self {
         let repeat_election =
             (edition.second_round_tie().value == SecondRoundTie::RepeatElection).then_some(repeat_election);
-        let replacement = if edition.knows_law_on_elections() {
-            Replacement::NextByVotes(repeat_voting)
-        } else {
-            let at = base_citation(edition, &citation).clone();
-            Replacement::Unknown(citation.clone(), Provision { value: edition.base().value, at, source: String::new() })
+        let base = base_provision(edition, &citation);
+        let replacement = match edition.drop_out() {
+            DropOut::NextByVotes => Replacement::NextByVotes(repeat_voting),
+            DropOut::Nobody => Replacement::Alone(repeat_voting, base),
+            DropOut::NotAtHand => Replacement::Unknown(citation.clone(), base),
         };
-        Self { citation, replacement, repeat_election }
+        Self { citation, replacement, repeat_election, conditions: None }
     }
+
+    /// Adds the edition's conditions for the kind of `tally`. They cite `result` for the share, and `quorum`.
+    pub(super) fn with_conditions(
+        self,
+        tally: &ConstituencyCount,
+        edition: &Edition,
+        (quorum, result): (Option<Citation>, Citation),
+    ) -> Self {
+        let base = base_provision(edition, &self.citation);
+        let conditions = edition.runoff_least(&tally.contest.kind).map(|least| RunoffConditions {
+            quorum,
+            least: Provision { at: result, ..least.clone() },
+            base,
+        });
+        Self { conditions, ..self }
+    }
+}
+
+fn base_provision(edition: &Edition, citation: &Citation) -> Provision<Base> {
+    Provision { value: edition.base().value, at: base_citation(edition, citation).clone(), source: String::new() }
 }
 
 /// The first round of the same constituency.
@@ -255,7 +301,10 @@ pub(super) fn decide_runoff(
     trace: &mut Trace,
     replay: &mut Replay,
 ) -> Answer<Outcome> {
-    let Some(previous) = previous else { return decide_among(tally, &tally.contenders(), rule, trace, replay) };
+    let Some(previous) = previous else {
+        let took_part = check_runoff_quorum(tally, None, rule, took_part, trace, replay)?;
+        return decide_among(tally, (&tally.contenders(), took_part), rule, trace, replay);
+    };
     let between = match &previous.determination.outcome {
         Outcome::Runoff { between } => between,
         Outcome::Unresolved { question } => {
@@ -274,15 +323,33 @@ pub(super) fn decide_runoff(
     }
     validate_pair(tally, &pair)?;
     let indices: Vec<usize> = pair.iter().filter_map(|id| tally.index_of(id)).collect();
+    let took_part = check_runoff_quorum(tally, Some(&previous.tally), rule, took_part, trace, replay)?;
     if indices.len() < 2 {
-        if let Replacement::Unknown(at, base) = &rule.replacement {
-            return decide_sole_candidate(tally, (at, base), took_part, trace, replay);
+        if let Replacement::Alone(at, base) | Replacement::Unknown(at, base) = &rule.replacement {
+            let took_part = took_part.map_or_else(|| record_base(tally, base.value, &base.at, trace), Ok)?;
+            return first_round(tally, took_part, &FirstRoundRule::majority(at), trace, replay);
         }
         // No candidate is left to complete the pair, and the law does not specify what follows.
         trace.add_step(rule.replacement.citation().step("pair-incomplete").with("options", pair));
         return choose_winner(tally, &indices, rule.replacement.citation(), trace, replay);
     }
-    decide_among(tally, &indices, rule, trace, replay)
+    decide_among(tally, (&indices, took_part), rule, trace, replay)
+}
+
+/// Checks the quorum of a second round, if it has one. Returns the number of those who took part, if it is known.
+fn check_runoff_quorum(
+    tally: &ConstituencyCount,
+    first: Option<&ConstituencyCount>,
+    rule: &SecondRoundRule,
+    took_part: Option<u64>,
+    trace: &mut Trace,
+    replay: &mut Replay,
+) -> Answer<Option<u64>> {
+    let Some(RunoffConditions { quorum: Some(citation), base, .. }) = &rule.conditions else { return Ok(took_part) };
+    let took_part = record_base(tally, base.value, &base.at, trace)?;
+    let entitled = eligible_voters(tally, first, citation, trace)?;
+    decide_quorum(tally, (took_part, entitled), Threshold::MAJORITY, citation, trace, replay)?;
+    Ok(Some(took_part))
 }
 
 /// Checks the ballot paper of a second round whose first round is not available. It must have two named candidates, or
@@ -297,24 +364,10 @@ pub(super) fn validate_ballot(tally: &ConstituencyCount, follows_tie: bool) -> R
     Err(Error::NoPair { contest, constituency, found: tally.ids(&contenders) })
 }
 
-/// Decides a second round with a sole candidate, who needs more than half of those who took part. Raises a flag,
-/// because this rule is inferred.
-fn decide_sole_candidate(
-    tally: &ConstituencyCount,
-    (citation, base): (&Citation, &Provision<Base>),
-    took_part: Option<u64>,
-    trace: &mut Trace,
-    replay: &mut Replay,
-) -> Answer<Outcome> {
-    let took_part = took_part.map_or_else(|| record_base(tally, base.value, &base.at, trace), Ok)?;
-    trace.add_flag(SOLE_CANDIDATE.step("alone-in-second-round"));
-    first_round(tally, took_part, &FirstRoundRule::majority(citation), trace, replay)
-}
-
 /// Elects the one of two or more `candidates` who has the most votes.
 fn decide_among(
     tally: &ConstituencyCount,
-    candidates: &[usize],
+    (candidates, took_part): (&[usize], Option<u64>),
     rule: &SecondRoundRule,
     trace: &mut Trace,
     replay: &mut Replay,
@@ -328,6 +381,18 @@ fn decide_among(
     let mut ranked = candidates.to_vec();
     ranked.compact_sort_by_key(|&option| Reverse(tally.votes_for(option)));
     let [winner, other, ..] = ranked[..] else { return Ok(Outcome::NotElected) };
+    if let (Some(RunoffConditions { least, .. }), Some(took_part)) = (&rule.conditions, took_part) {
+        let (votes, is_met) = (tally.votes_for(winner), least.value.is_met(tally.votes_for(winner), took_part));
+        let step = least.at.step(if is_met { "runoff-share-reached" } else { "runoff-share-missed" });
+        trace.add_step(step.with("option", tally.id(winner)).with("votes", votes).comparing(
+            votes,
+            took_part,
+            least.value,
+        ));
+        if !is_met {
+            return Ok(Outcome::NotElected);
+        }
+    }
     if tally.votes_for(winner) == tally.votes_for(other) {
         ranked.retain(|&option| tally.votes_for(option) == tally.votes_for(winner));
         trace.add_step(
@@ -387,7 +452,7 @@ fn pair_after_drop_outs(
     let vacancies = 2_u64.saturating_sub(pair.len() as u64);
     let at = rule.replacement.citation();
     match &rule.replacement {
-        Replacement::NotReplaced(_) => return Ok(pair),
+        Replacement::NotReplaced(_) | Replacement::Alone(..) | Replacement::Open(_) => return Ok(pair),
         Replacement::Unknown(..) if vacancies > 0 && !reserves.is_empty() => {
             trace.add_step(at.step("replacement-not-at-hand").with("options", first_count.ids(&reserves)));
             if replay.choose_reading(tally, trace, at, &["next-by-votes", "nobody-replaces"])? == "nobody-replaces" {

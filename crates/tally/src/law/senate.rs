@@ -51,7 +51,7 @@ pub(super) fn decide_first_round(
         (LaidDownIn::Constitution, true) => Fallback::RunoffWithConflict(REPEAT_ELECTION),
         (LaidDownIn::Elections, _) => Fallback::RunoffUnlessTwo(REPEAT_ELECTION),
     };
-    let postponement = edition.knows_law_on_elections().then_some(POSTPONEMENT);
+    let postponement = edition.postpones_sole_candidate(&tally.contest.kind).then_some(POSTPONEMENT);
     let rule = FirstRoundRule { threshold: Threshold::MAJORITY, citation: majority.at.clone(), fallback, postponement };
     decide_with_edition_base(tally, edition, &majority.at, replay, |base, trace, replay| {
         check_quorum(tally, None, base, edition, trace, replay)?;
@@ -70,7 +70,8 @@ pub(super) fn decide_second_round(
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
     let majority = edition.parliament_majority();
-    let rule = SecondRoundRule::from_edition(edition, majority.at.clone(), REPEAT_VOTING, REPEAT_ELECTION);
+    let rule = SecondRoundRule::from_edition(edition, majority.at.clone(), REPEAT_VOTING, REPEAT_ELECTION)
+        .with_conditions(tally, edition, (None, Citation::elections("81(2)")));
     if previous.is_some_and(|previous| !matches!(previous.determination.outcome, Outcome::Runoff { .. })) {
         return second_round(tally, previous, &rule, replay);
     }
@@ -115,7 +116,7 @@ fn check_quorum(
     checked
 }
 
-/// Checks the quorum of Art. 51(5) of the Constitution, then that of Art. 77 of the law if its text is available.
+/// Checks the quorum of Art. 51(5) of the Constitution, then that of Art. 77 of the law.
 fn check_electors_quorum(
     tally: &ConstituencyCount,
     turnout: &Turnout,

@@ -81,6 +81,7 @@ kinds =
     .maslikhat = Maslikhat
     .akim = Akim
     .referendum = Referendum
+    .recall = Recall of a deputy
     .custom = Another, by your own rule
 rules =
     .party-list = Party lists

@@ -77,6 +77,7 @@ kinds =
     .maslikhat = Мәслихат
     .akim = Әкім
     .referendum = Референдум
+    .recall = Депутатты кері шақырып алу
     .custom = Басқа, өз ережеңізбен
 rules =
     .party-list = Партиялық тізімдер

@@ -81,6 +81,7 @@ kinds =
     .maslikhat = Маслихат
     .akim = Аким
     .referendum = Референдум
+    .recall = Отзыв депутата
     .custom = Другие, по своему правилу
 rules =
     .party-list = Партийные списки

@@ -60,8 +60,6 @@ fn new_station(cells: Vec<String>) -> NewStation {
 fn contest(form: &Fields, number: usize, words: &Words) -> Option<NewContest> {
     let kind = form.get(&format!("kind{number}"));
     let (known, seats) = match kind {
-        // No built-in law covers akims, so the most votes win.
-        "akim" => (Kind::Custom, Some(1)),
         SEVERAL => (Kind::Custom, seats(form, number)),
         LISTS => (Kind::Maslikhat, seats(form, number)),
         _ => (*Kind::OF_ELECTION.iter().find(|known| known.name() == kind)?, None),
@@ -69,7 +67,6 @@ fn contest(form: &Fields, number: usize, words: &Words) -> Option<NewContest> {
     let options: Vec<_> = rows(form.get(&format!("ballot{number}"))).map(|(_, cells)| option(cells)).collect();
     let title = match kind {
         "custom" | SEVERAL => form.get("title").trim().to_owned(),
-        "akim" => tr!(words, "desk-akim"),
         kind => words.message(KINDS.iter().find(|(name, _)| *name == kind)?.1),
     };
     (!options.is_empty()).then_some(NewContest { kind: known, title, options, seats })

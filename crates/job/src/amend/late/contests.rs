@@ -53,6 +53,7 @@ impl Editor<'_> {
             ContestKind::MajilisList | ContestKind::MajilisConstituency => Kind::Majilis,
             ContestKind::Senate => Kind::Senate,
             ContestKind::Akim => Kind::Akim,
+            ContestKind::Recall => Kind::Recall,
             ContestKind::Maslikhat { .. } => Kind::Maslikhat,
             ContestKind::Referendum { .. } => Kind::Referendum,
             ContestKind::Custom(_) => Kind::Custom,

@@ -133,7 +133,9 @@ fn edition(signed: &[&PartResult], request: &Request) -> Result<Option<&'static 
     if request.edition.is_some() || !signed.iter().any(|result| result.record.is_what_if()) {
         return Ok(request.edition);
     }
-    let used: BTreeSet<&str> = signed.iter().map(|result| result.record.edition.name.as_str()).collect();
+    // An earlier release may have had another name for the edition in force.
+    let editions = signed.iter().filter_map(|result| result.record.edition_today());
+    let used: BTreeSet<&str> = editions.map(Edition::name).collect();
     if used.len() > 1 {
         return Err(msg!("parts-differ-law").into());
     }

@@ -56,6 +56,7 @@ pub(super) fn matches_request(contest: &Contest, Request { choices, .. }: &Reque
         | (Kind::Majilis | Kind::MajilisConstituency, _, ContestKind::MajilisConstituency)
         | (Kind::Senate, _, ContestKind::Senate)
         | (Kind::Akim, _, ContestKind::Akim)
+        | (Kind::Recall, _, ContestKind::Recall)
         | (Kind::Maslikhat, _, ContestKind::Maslikhat { .. })
         | (Kind::Referendum, _, ContestKind::Referendum { .. }) => true,
         _ => false,

@@ -62,6 +62,7 @@ impl CombinedElection<'_> {
             ContestKind::MajilisConstituency => ("majilis-constituency", None),
             ContestKind::Senate => ("senate", None),
             ContestKind::Akim => ("akim", None),
+            ContestKind::Recall => ("recall", None),
             ContestKind::Maslikhat { level, by } => {
                 let kind = match by {
                     None => "maslikhat",

@@ -47,7 +47,9 @@ pub(super) fn build_contest<'a>(
     let Paper { contest, constituency, .. } = paper;
     let ballot_kind = match &contest.kind {
         _ if paper.has_lists => BallotKind::Lists,
-        ContestKind::Referendum { .. } | ContestKind::Custom(CustomRule::Question { .. }) => BallotKind::Question,
+        ContestKind::Referendum { .. } | ContestKind::Recall | ContestKind::Custom(CustomRule::Question { .. }) => {
+            BallotKind::Question
+        }
         _ => BallotKind::Candidates,
     };
     let seats = contest.ranked_method(constituency).map(|(method, _)| method.seats()).or(constituency.seats);
