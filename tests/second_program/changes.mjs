@@ -250,11 +250,11 @@ export const CHANGES = [
     make: r => { r.record.edition.name = r.record.edition.name === "2004" ? "2007" : "2004"; return r.seal(); },
   },
   {
-    name: "a recorded decision left out", mine: "law", reason: ["outcome", "step"], theirs: "outcomes",
+    name: "a recorded decision left out", mine: "law", reason: ["outcome", "step", "law-paths"], theirs: "outcomes",
     make: r => { if (!r.record.decisions.length) return false; r.record.decisions.pop(); return r.seal(); },
   },
   {
-    name: "a recorded decision that chooses another", mine: "law", reason: ["outcome", "step", "law-second-ballot", "law-no-second-round-called"], theirs: "outcomes",
+    name: "a recorded decision that chooses another", mine: "law", reason: ["outcome", "step", "law-second-ballot", "law-no-second-round-called", "law-decision-about-others"], theirs: "outcomes",
     make: r => {
       const d = r.record.decisions[0], other = d?.among.find(id => !d.chosen.includes(id));
       if (!other) return false;

@@ -3,7 +3,7 @@
 use std::fs;
 
 use saylau_job::{Election, Input};
-use saylau_tally::kind::Kind;
+use saylau_tally::Kind;
 use saylau_testing::{Like, assert_in_order};
 
 use crate::Desk;
@@ -272,7 +272,7 @@ fn every_type_of_contest_is_decided_as_by_the_command() {
     let (tied, ahead) = (&[("A", "45"), ("B", "45"), ("C", "19")][..], &[("A", "60"), ("B", "30"), ("C", "19")][..]);
     let types = [
         ("akim", Kind::Akim, &[][..], tied, "runoff"),
-        ("maslikhat", Kind::Maslikhat, &[], tied, "runoff"),
+        ("maslikhat", Kind::Maslikhat, &[("confirm", "lists-or-people")], tied, "runoff"),
         ("maslikhat-list", Kind::Maslikhat, &[("seats", "7")], ahead, "seats"),
         ("kurultai-list", Kind::KurultaiList, &[], ahead, "seats"),
         ("president", Kind::President, &[], tied, "runoff"),
@@ -294,12 +294,7 @@ fn every_type_of_contest_is_decided_as_by_the_command() {
         let mut both =
             set_up_with(&desk, &setup_fields(name, &ballot, station).into_iter().chain(seats).collect::<Vec<_>>());
         let accounts = consistent_with(&[("issued", "110"), ("unused", "90"), ("in_boxes", "110")]);
-        count_station(
-            &mut both,
-            "1",
-            kind.of_contest(name.ends_with("list")).name(),
-            &[&accounts[..6], votes].concat(),
-        );
+        count_station(&mut both, "1", kind.name(), &[&accounts[..6], votes].concat());
         close_and_certify(&mut both[0]);
 
         let (table, out) = (other.path().join("votes.csv"), other.path().join("out"));

@@ -175,26 +175,28 @@ fn ruling_needs_body_number_and_date() {
     let desk = Desk::start(scratch.path(), "0");
     let mut chair = desk.browser(&desk.code);
     let setup = [("date", "2003-09-20"), ("checked", "yes")];
-    let done = chair
-        .post("/begin", &[&setup[..], &setup_fields("maslikhat", "1; A\n1; B\n1; C", "1; School; 200; 1")].concat());
+    let done = chair.post(
+        "/begin",
+        &[&setup[..], &setup_fields("maslikhat", "1; A\n1; B\n1; Against all", "1; School; 200; 1")].concat(),
+    );
     assert_eq!(done.status, 303, "{}", done.body);
     let mut secretary = desk.browser(&chair.issue_codes("2")[0]);
     receive(&mut secretary, "1");
     let voters = [("issued", "150"), ("unused", "50"), ("in_boxes", "150"), ("A", "60"), ("B", "50")];
     for user in [&mut chair, &mut secretary] {
-        enter_protocol(user, "1", &[&consistent_with(&voters)[..], &[("C", "39")]].concat());
+        enter_protocol(user, "1", &[&consistent_with(&voters)[..], &[("Against all", "39")]].concat());
     }
     assert_eq!(chair.post("/close", &[("slip", &desk.code)]).status, 303);
 
     let page = chair.get("/close");
     assert!(
-        text(&page.body).contains_like("@word-reading-most-votes()") && !page.body.contains("value=\"lot\""),
+        text(&page.body).contains_like("@word-reading-repeat-election()") && !page.body.contains("value=\"lot\""),
         "{}",
         page.body
     );
     let ruling = [
         ("by", "ruling"),
-        ("chosen", "most-votes"),
+        ("chosen", "repeat-election"),
         ("body", "City court"),
         ("number", "№ 2-17"),
         ("day", "2003-09-23"),
@@ -207,7 +209,7 @@ fn ruling_needs_body_number_and_date() {
     certify(&mut chair);
     for path in ["/close", "/log", "/protocol"] {
         let page = text(&chair.get(path).body);
-        assert!(page.contains("City court, № 2-17") && !page.contains("most-votes"), "{page}");
+        assert!(page.contains("City court, № 2-17") && !page.contains("repeat-election"), "{page}");
     }
     let record = read_record_at(&scratch.path().join("result-1")).unwrap();
     assert_eq!(record.decisions[0].date, "2003-09-23".parse().ok());

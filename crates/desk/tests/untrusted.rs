@@ -7,7 +7,8 @@ use crate::browser::Browser;
 use crate::end_to_end::receive;
 use crate::lot::assert_results_verify;
 use crate::scenarios::{
-    CONSISTENT, close_and_certify, consistent_with, enter_protocol, set_up_small, set_up_with, setup_fields,
+    CONSISTENT, close_and_certify, consistent_with, enter_protocol, receive_contest, set_up_small, set_up_with,
+    setup_fields,
 };
 
 #[test]
@@ -77,7 +78,7 @@ fn late_small_station_is_held_without_a_question() {
     let [mut chair, mut secretary] = set_up_with(&desk, &fields);
     let one_vote = [("issued", "1"), ("unused", "199"), ("in_boxes", "1"), ("invalid", "0"), ("A", "0"), ("B", "1")];
     for (station, lines) in [("1", CONSISTENT.to_vec()), ("2", consistent_with(&one_vote))] {
-        receive(&mut secretary, station);
+        receive_contest(&mut secretary, station, "custom");
         for user in [&mut chair, &mut secretary] {
             enter_protocol(user, station, &lines);
         }

@@ -140,6 +140,11 @@ fn hold(loaded: &mut Loaded, group: &StationGroup, station: &Id) -> Option<()> {
                 return None;
             }
             rows.remove(position);
+            // It has reported, so it is not missing.
+            for expected in loaded.expected.iter_mut().filter(|expected| expected.contest == group.contest) {
+                expected.stations = expected.stations.map(|stations| stations.saturating_sub(1));
+                expected.reported = expected.reported.map(|stations| stations.saturating_sub(1));
+            }
             let is_about = |finding: &Finding| finding.station.as_ref() == Some(station);
             loaded.findings.retain(|finding| finding.severity == Severity::Blocking || !is_about(finding));
             if let Some(corrections) = &mut loaded.corrections {
