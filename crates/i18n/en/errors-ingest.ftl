@@ -525,3 +525,5 @@ hint-calendar-date = write a date such as 2004-09-19, a date and time such as 20
 signed-needs-full-crate = this election has keys or signed results; open it with the crate `saylau`
 lot-matches-no-tie = the lot “{ $name }” does not match any tie
 choice-one-is-runoff = one of them is the runoff
+ask-other-constituency = The election has only constituency { $known }, and these votes are of { $others }. Is that a separate vote?
+hint-certify-together = yes: certify all files together, as a new election

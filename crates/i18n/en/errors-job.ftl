@@ -3,6 +3,7 @@ repeat-extra-contest = the files also have a contest in which no station awaits 
 ballots-and-totals = pass either the ballots or the totals, not both
 repeat-extra-stations = the files have votes from { $others }, but only these stations await repeat voting: { $awaited }
 repeat-date-differs = the repeat voting in `{ $place }` was held on { $earlier }
+annulled-vote-corrected-late = the annulled vote at { $station } has a correction of { $day }, which would apply to the repeat voting; remove that row from the corrections in the election folder, because annulled figures are not counted
 already-annulled = this vote was annulled on { $date }; to change that decision, edit its `[[annulment]]` in election.toml
 choice-seat-stays-open = the seat stays open until a repeat election
 choice-decide-without = the contest is decided without it
@@ -113,6 +114,7 @@ lot-names-nobody = it does not name any of those tied: { $names }
 decision-unused = it does not match any tie or open question; remove it
 lot-obsolete = The lot ({ $among }), which fell to { $chosen }, no longer applies: the corrected figures do not have that tie.
 ruling-obsolete = The ruling for { $chosen } no longer applies: the corrected figures do not raise its question.
+runoff-obsolete = A runoff was held, but the corrected first round does not call one. Its votes are not counted.
 dated-lot-obsolete = The lot of { $day } ({ $among }), which fell to { $chosen }, no longer applies: the corrected figures do not have that tie.
 dated-ruling-obsolete = The ruling of { $day } for { $chosen } no longer applies: the corrected figures do not raise its question.
 constituency-prefix = Constituency { $constituency }. { $ended }
@@ -200,6 +202,7 @@ ask-already-counted = The votes of { $names } may already be counted under anoth
 hint-match-place-names = If not, name the stations and regions as the election's files do.
 new-and-counted-stations = the files have both new and counted stations; pass the two in separate files
 station-is-annulled = the vote at { $names } is annulled; pass the figures of repeat voting with --repeat-voting
+station-voted-again = { $names } voted again; record a recount of that repeat voting with --corrections
 ask-voters-include-new = The election states { $voters } { $voters-plural ->
     [one] voter
    *[other] voters

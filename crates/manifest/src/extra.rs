@@ -109,6 +109,17 @@ pub struct LawFormat {
 pub struct ReadingFormat {
     pub columns: Columns,
     pub ballot_paper: Option<BallotPaper>,
+    /// The headers of the files, once for each layout.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub headers: Vec<Vec<String>>,
+    /// The reading options that were stated, each as `NAME VALUE`. Added files get them too.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub options: Vec<String>,
+    /// The only constituency that the files name, if the election does not tell constituencies apart.
+    pub constituency: Option<String>,
+    /// Whether the files are those of a runoff.
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub runoff: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]

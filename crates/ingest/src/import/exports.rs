@@ -509,7 +509,9 @@ impl Export {
             for header in columns.into_iter().filter_map(|column| all.get(column)) {
                 let values: BTreeSet<&str> =
                     self.all_places().filter_map(|(survey, place)| cell(survey, place, header)).collect();
-                if !values.iter().any(|cell| filter.matches(cell)) {
+                if !values.iter().any(|cell| filter.matches(cell))
+                    && !request.reading.inherited.contains(&filter.option())
+                {
                     let values = listed(values);
                     return Err(msg!("filter-value-not-found", option = filter.option(), values).into());
                 }

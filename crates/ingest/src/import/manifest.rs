@@ -78,6 +78,10 @@ impl Draft {
             } else {
                 BallotPaper::AsFound
             }),
+            headers: Vec::new(),
+            options: Vec::new(),
+            constituency: None,
+            runoff: false,
         });
         for contest in contests {
             let format = draft.contest(contest, contests, request)?;

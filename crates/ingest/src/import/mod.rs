@@ -31,6 +31,7 @@ mod profiles;
 mod question;
 mod ranks;
 mod reading;
+mod remembered;
 mod request;
 mod role;
 pub(crate) mod roles;
@@ -226,12 +227,18 @@ pub(crate) fn import_with(
     request: &Request,
     amend: &dyn Fn(&mut ElectionFormat) -> Result<(), Message>,
 ) -> Result<Imported, ImportError> {
+    let reading = remembered::inherit(request)?;
+    let request = &Request { reading: &reading, ..request.clone() };
     let (paper, mut asker) = (Paper::new(request), Asker::for_options(request));
     let tables = match open(request)? {
         Input::Tables(tables) => tables,
-        Input::Described(described) => return described.count(request, amend),
+        Input::Described(mut described) => {
+            remembered::record(&mut described.draft.format, &[], request);
+            return described.count(request, amend);
+        }
     };
     let (mut tables, cache) = tables::read(tables, request, &paper, &mut asker)?;
+    remembered::check_constituency(&tables, request, &mut asker);
     asker.finish()?;
     for table in &mut tables {
         table.votes = votes::find(table, request, &paper);
@@ -256,6 +263,7 @@ pub(crate) fn import_with(
     reading.assumptions.iter().for_each(|note| draft.assume(note));
     draft.format.source = sources::all(&contests, request);
     draft.format.names_voters = tables.iter().any(people::names_voters);
+    remembered::record(&mut draft.format, &tables, request);
     draft.format.confirmed = asker.confirmed().to_vec();
     amend(&mut draft.format)?;
 

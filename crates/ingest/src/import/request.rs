@@ -5,7 +5,7 @@ use std::fmt;
 use std::ops::RangeInclusive;
 
 use jiff::civil::Date;
-use saylau_manifest::manifest::RuleFormat;
+use saylau_manifest::manifest::{ReadingFormat, RuleFormat};
 use saylau_sources::form::Keep;
 use saylau_sources::input::InputPath;
 use saylau_sources::sheet::one_line;
@@ -34,6 +34,8 @@ pub struct Request<'a> {
     /// The options of the election that `files` are added to. They distinguish lists from candidates, but do not
     /// restrict the ballot paper.
     pub known: &'a [Candidate],
+    /// How the earlier files of that election were read, in order.
+    pub earlier: &'a [ReadingFormat],
     /// Whether `files` are a runoff and `paper` is that of its first round, so that only the names with votes stand.
     pub is_paper_of_first_round: bool,
     /// Everyone who may vote, each as [`saylau_sources::form::voter`] spells them.
@@ -65,6 +67,7 @@ impl<'a> Request<'a> {
             reading,
             paper: &[],
             known: &[],
+            earlier: &[],
             is_paper_of_first_round: false,
             roll: None,
             others: &[],
@@ -131,6 +134,8 @@ pub struct ReadOptions {
     pub is_strict: bool,
     /// The publisher's profile that describes the files.
     pub profile: ByProfile,
+    /// The filters and names that were stated for earlier files. They need not match anything in these.
+    pub inherited: Vec<Argument>,
 }
 
 /// Whether and how a publisher's profile is chosen.

@@ -195,7 +195,8 @@ fn name_files(tables: &mut [Table]) {
 
 /// Fails if a filter matches no row, since it is then probably misspelt, or if no row is left.
 fn check_filters(tables: &[Table], request: &Request) -> Result<(), ImportError> {
-    for filter in &request.reading.filters {
+    for filter in request.reading.filters.iter().filter(|filter| !request.reading.inherited.contains(&filter.option()))
+    {
         let columns = || {
             tables.iter().flat_map(|table| {
                 table.filters.iter().filter(|(_, own)| own == filter).map(|(column, _)| &table.rows.columns[*column])
@@ -235,7 +236,11 @@ fn check_names(tables: &[Table], request: &Request) -> Result<(), Message> {
             );
             table.headers.iter().chain(choices.values.iter()).chain(cells).any(|text| key(text) == wanted)
         };
-        if !name.is_empty() && name.parse::<usize>().is_err() && !tables.iter().any(has) {
+        if !name.is_empty()
+            && name.parse::<usize>().is_err()
+            && !reading.inherited.contains(&option)
+            && !tables.iter().any(has)
+        {
             return Err(msg!("row-or-column-unknown", option = option.to_string()));
         }
     }

@@ -1,5 +1,5 @@
-//! Removes the lots, rulings and acceptances that a correction has made obsolete, and adds a notice about each to the
-//! result.
+//! Removes the lots, rulings, acceptances and runoffs that a correction has made obsolete, and adds a notice about each
+//! to the result.
 
 use saylau_i18n::message::{Message, msg};
 use saylau_ingest::Loaded;
@@ -8,13 +8,13 @@ use saylau_sources::error::Error;
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::Election;
 use saylau_tally::finding::Finding;
-use saylau_tally::law::{keep_paths, standing_decisions};
-use saylau_tally::outcome::{DecisionKind, RecordedDecision};
+use saylau_tally::law::{self, ContestResult, keep_paths, standing_decisions};
+use saylau_tally::outcome::{DecisionKind, Outcome, RecordedDecision};
 use saylau_tally::text::Id;
-use toml_edit::Table;
+use toml_edit::{Item, Table, Value};
 
 use super::Editor;
-use super::text::{ElectionText, get_str, name};
+use super::text::{ElectionText, get_str, items, name, push_unique};
 use crate::plan::Plan;
 use crate::request::Request;
 
@@ -57,6 +57,7 @@ impl Editor<'_> {
         if !is_corrected {
             return Ok(());
         }
+        self.remove_lapsed_runoffs()?;
         let edition = self.edition();
         let Loaded { election, counts, rankings, decisions, .. } = self.loaded()?;
         let Ok(mut sums) = counts.iter().map(ContestCount::sums).collect::<Result<Vec<_>, _>>() else { return Ok(()) };
@@ -69,6 +70,42 @@ impl Editor<'_> {
         for (removed, (index, warning)) in lapsed.iter().enumerate() {
             self.text_mut()?.tables("decision").remove(index - removed);
             self.text_mut()?.append(warning)?;
+        }
+        Ok(())
+    }
+
+    /// Replaces each stored runoff that its first round no longer calls anywhere with a notice. Its files stay in the
+    /// folder.
+    fn remove_lapsed_runoffs(&mut self) -> Result<(), ImportError> {
+        if !self.plan.is_stored || !self.request.details.second_round.is_empty() {
+            return Ok(());
+        }
+        while let Err(law::Error::SecondRoundNotCalled { contest, .. }) = self.decide()? {
+            let mut text = ElectionText::parse(&self.text_mut()?.to_string())?;
+            let Some(runoff) = self.loaded()?.election.contest(&contest).cloned() else { break };
+            let files: Vec<_> =
+                text.sources(&contest).flat_map(|source| items(source.get("files").and_then(Item::as_value))).collect();
+            text.tables("contest").retain(|table| get_str(table, "id") != Some(contest.as_str()));
+            for key in ["source", "decision", "acceptance", "annulment", "expect"] {
+                text.tables(key).retain(|table| get_str(table, "contest") != Some(contest.as_str()));
+            }
+            for file in files.iter().filter_map(Value::as_str) {
+                push_unique(text.root(), "ignore", file);
+            }
+            text.append(&notice(&msg!("runoff-obsolete")))?;
+            let before = self.text.replace(text);
+            self.is_stale = true;
+            let is_called = |result: &ContestResult| {
+                let mut outcomes =
+                    result.determinations.iter().filter(|own| runoff.constituency(&own.constituency).is_some());
+                Some(&result.contest) == runoff.first_round()
+                    && outcomes.any(|own| matches!(own.outcome, Outcome::Runoff { .. }))
+            };
+            // Otherwise the law reports the runoff that is not due.
+            if self.decide().map_or(true, |results| results.is_ok_and(|results| results.iter().any(is_called))) {
+                (self.text, self.is_stale) = (before, true);
+                break;
+            }
         }
         Ok(())
     }

@@ -45,7 +45,7 @@ impl Editor<'_> {
         if pairs.len() < addition.loaded.counts.len() {
             return Err(option_error(OPTION, msg!("repeat-extra-contest")));
         }
-        self.align_station_names(&mut addition, &pairs)?;
+        self.align_sources(&mut addition, &pairs)?;
         for (incoming, target) in &pairs {
             self.map_papers(&mut addition, incoming, target)?;
             let stations = counted_stations(&addition.loaded, incoming);
@@ -72,6 +72,17 @@ impl Editor<'_> {
         if !received.is_subset(&awaited) {
             let others = quoted_names(received.difference(&awaited));
             return Err(option_error(OPTION, msg!("repeat-extra-stations", others, awaited = quoted_names(awaited))));
+        }
+        // A correction dated from the repeat voting on would be taken for one of its figures.
+        let mut corrections = contest
+            .awaited_stations()
+            .filter(|entry| received.contains(&entry.station))
+            .flat_map(|entry| &entry.corrections);
+        if let Some(late) = corrections.find(|correction| correction.date >= date) {
+            return Err(option_error(
+                OPTION,
+                msg!("annulled-vote-corrected-late", station = late.station, day = late.date),
+            ));
         }
         let is_received =
             |annulment: &Annulment| annulment.awaited_stations().any(|entry| received.contains(&entry.station));

@@ -112,8 +112,10 @@ impl Editor<'_> {
         let date = date.or(Some(self.loaded.election.date));
         let choices = DraftChoices { kind, rule, date, seats: None, ..request.choices.clone() };
         let paper = if request.details.candidates.is_some() { request.paper()? } else { first_round_paper(&contests) };
+        let earlier = self.earlier_readings(true)?;
         let runoff_request = import::Request {
             choices,
+            earlier: &earlier,
             quorum: None,
             is_paper_of_first_round: true,
             ..request.for_importer(&paths, &paper)
@@ -134,6 +136,9 @@ impl Editor<'_> {
         let mut text = ElectionText::parse(&second.toml)?;
         // The first round determines the ballot paper.
         text.forget_ballot_paper_source();
+        for reading in text.tables("reading").iter_mut() {
+            reading.insert("runoff", value(true));
+        }
         let first_rounds: Vec<&Contest> = contests.iter().filter(|contest| may_have_runoff(contest)).collect();
         if first_rounds.is_empty() {
             let runoffs: Vec<Contest> = contests.iter().filter(|contest| is_second_round(contest)).cloned().collect();

@@ -14,7 +14,8 @@ use std::path::Path;
 use jiff::civil::Date;
 use saylau_i18n::message::msg;
 use saylau_ingest::Loaded;
-use saylau_ingest::import::{self, ImportError, files};
+use saylau_ingest::import::{self, ImportError, files, joined};
+use saylau_manifest::manifest::{ElectionFormat, ReadingFormat};
 use saylau_sources::input::InputPath;
 use saylau_tally::election::Contest;
 use saylau_tally::finding::Code;
@@ -66,9 +67,13 @@ impl Editor<'_> {
             return Ok(());
         }
         let paths = buffer_pipes(&paths, &mut self.plan.piped)?;
+        let names_only_files = paths.iter().all(InputPath::is_file);
         let mut paths = files::expand(&request.without_side_tables(paths)?)?;
         // Skip files that are already counted. This happens if a command is repeated or an input folder has grown.
-        paths.retain(|path| !self.counts_file(path));
+        // If `--replace` names only such files, it restores their figures.
+        if !(request.decisions.replace && names_only_files && paths.iter().all(|path| self.counts_file(path))) {
+            paths.retain(|path| !self.counts_file(path));
+        }
         if paths.is_empty() {
             self.plan.note(msg!("files-already-added"));
             return Ok(());
@@ -84,6 +89,18 @@ impl Editor<'_> {
         let mut namesakes =
             self.loaded.sources.iter().filter(|source| Path::new(&source.path).file_name() == path.file_name());
         namesakes.any(|source| path.sha256().is_ok_and(|digest| digest == source.sha256))
+    }
+
+    /// Returns how the files of a stored election were read. For a runoff, those of a runoff come first; otherwise they
+    /// are left out.
+    pub(super) fn earlier_readings(&self, is_runoff: bool) -> Result<Vec<ReadingFormat>, ImportError> {
+        if !self.plan.is_stored {
+            return Ok(Vec::new());
+        }
+        let mut readings = ElectionFormat::parse(&self.plan.toml)?.reading;
+        readings.retain(|reading| is_runoff || !reading.runoff);
+        readings.sort_by_key(|reading| !reading.runoff);
+        Ok(readings)
     }
 
     /// Imports `paths` as a vote held on `date`, under the law or rule of `contests`.
@@ -106,11 +123,13 @@ impl Editor<'_> {
         } else {
             self.request.paper()?
         };
+        let earlier = self.earlier_readings(contests.iter().all(is_second_round))?;
         let request = import::Request {
             choices,
             has_local_seats: rule.is_some() && known.iter().any(|candidate| candidate.constituency.is_some()),
             rule,
             known: &known,
+            earlier: &earlier,
             quorum: None,
             ..self.request.for_importer(paths, &paper)
         };
@@ -127,11 +146,18 @@ impl Editor<'_> {
         pairs: &[(Id, Id)],
         folder: &str,
     ) -> Result<(), ImportError> {
-        self.align_station_names(&mut addition, pairs)?;
+        self.align_sources(&mut addition, pairs)?;
         let (mut corrections, mut has_new_stations) = (Vec::new(), pairs.len() < addition.loaded.counts.len());
         for (incoming, target) in pairs {
             let mapped = self.map_papers(&mut addition, incoming, target)?;
             let (new, replaced) = self.classify_stations(&mut addition, &mapped)?;
+            // Corrections hold only first preferences.
+            if !replaced.is_empty() && mapped.target.ranked_reading().is_some() {
+                return Err(option_error(
+                    "--replace",
+                    joined([msg!("ranked-not-correctable"), msg!("hint-correct-ballots")], "; "),
+                ));
+            }
             has_new_stations |= new > 0;
             corrections.extend(self.corrections_for(&mapped, &replaced));
         }

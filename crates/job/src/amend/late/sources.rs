@@ -84,6 +84,28 @@ fn weight_decimals(source: &Table) -> Option<i64> {
 }
 
 impl Editor<'_> {
+    /// Gives the weights of the contest `incoming` the decimal places of `target`. Returns `true` if they had fewer.
+    pub(super) fn align_weights(
+        &mut self,
+        addition: &mut Addition,
+        incoming: &Id,
+        target: &Id,
+    ) -> Result<bool, ImportError> {
+        let decimals = counted_sources(self.text_mut()?, target).find_map(|source| weight_decimals(source));
+        let mut is_changed = false;
+        for source in counted_sources(&mut addition.text, incoming) {
+            match (weight_decimals(source), decimals) {
+                (Some(found), Some(decimals)) if found < decimals => {
+                    source["weight"]["decimals"] = value(decimals);
+                    is_changed = true;
+                }
+                (found, decimals) if found == decimals => {}
+                _ => return Err(msg!("weights-differ", file = addition.file).into()),
+            }
+        }
+        Ok(is_changed)
+    }
+
     /// Reconciles the settings that must agree in all sources of a contest.
     pub(super) fn reconcile_sources(
         &mut self,
@@ -95,13 +117,7 @@ impl Editor<'_> {
         let text = self.text_mut()?;
         let stored: Vec<Table> = counted_sources(text, target).map(|source| source.clone()).collect();
         let numbers_restart = is_restart_confirmed || stored.iter().any(|old| column(old, "ballot_within").is_some());
-        let decimals = stored.iter().find_map(weight_decimals);
         for source in counted_sources(&mut addition.text, incoming) {
-            match (weight_decimals(source), decimals) {
-                (Some(found), Some(decimals)) if found <= decimals => source["weight"]["decimals"] = value(decimals),
-                (None, None) => {}
-                _ => return Err(msg!("weights-differ", file = addition.file).into()),
-            }
             let stations = items(column(source, "station"));
             let is_numbered = column(source, "ballot").is_some() && column(source, "ballot_within").is_none();
             if numbers_restart && is_numbered && !stations.is_empty() {
@@ -111,9 +127,10 @@ impl Editor<'_> {
 
         // Totals may be counted alongside ballots, because they have no station in common.
         let has_incoming_totals = has_totals(&mut addition.text, incoming);
-        let has_ballots = stored.iter().any(is_ballots_source)
+        let is_added = |source: &&mut Table| get_str(source, "use") != Some("check");
+        let has_ballots = text.sources(target).filter(is_added).any(|source| is_ballots_source(source))
             || counted_sources(&mut addition.text, incoming).any(|source| is_ballots_source(source));
-        for source in counted_sources(text, target).chain(counted_sources(&mut addition.text, incoming)) {
+        for source in text.sources(target).filter(is_added).chain(counted_sources(&mut addition.text, incoming)) {
             if has_ballots && is_totals_source(source) {
                 source.insert("beside_ballots", value(true));
             }

@@ -82,13 +82,15 @@ fn drop_placeholders(text: &mut ElectionText, findings: &[Finding], contest: &Id
 impl Editor<'_> {
     /// Makes the files name their stations by the same columns as the election, if it uses several and the files have
     /// them. This is needed because the importer does not prefix names with the area if the files cover only one.
-    pub(in crate::amend) fn align_station_names(
+    /// Also counts their weights in the election's units.
+    pub(in crate::amend) fn align_sources(
         &mut self,
         addition: &mut Addition,
         pairs: &[(Id, Id)],
     ) -> Result<(), ImportError> {
         let mut is_changed = false;
         for (incoming, target) in pairs {
+            is_changed |= self.align_weights(addition, incoming, target)?;
             let stored = counted_sources(self.text_mut()?, target).map(|source| items(column(source, "station")));
             let longest = stored.max_by_key(Vec::len).unwrap_or_default();
             let has_column = |name: &Value| {
@@ -228,7 +230,15 @@ impl Editor<'_> {
         if annulled.is_empty() {
             return Ok(());
         }
-        Err(msg!("station-is-annulled", names = quoted_names(annulled)).into())
+        let is_awaited =
+            contest.awaited_stations().any(|old| annulled.iter().any(|new| may_be_same(&old.station, new)));
+        let has_voted_again = !is_awaited
+            && contest
+                .annulled_stations()
+                .any(|old| old.repeated && annulled.iter().any(|new| may_be_same(&old.station, new)));
+        let names = quoted_names(annulled);
+        Err(if has_voted_again { msg!("station-voted-again", names) } else { msg!("station-is-annulled", names) }
+            .into())
     }
 
     /// Asks whether a stated number of voters includes the `new` stations, because a quorum may depend on it.
