@@ -127,9 +127,10 @@ fn resized_file_is_counted_as_read() {
     let text = format!("note,station,choice\n{}", three.repeat(20_000));
     let scratch = tempfile::tempdir().unwrap();
     let folders = ["election", "again"].map(|name| scratch.path().join(name));
-    for folder in &folders {
+    // A prefix may end within a name. The figures that are read from it are compared here, not that question.
+    for (folder, confirmed) in folders.iter().zip(["", "confirmed = [\"cut-short\"]\n"]) {
         fs::create_dir(folder).unwrap();
-        fs::write(folder.join("election.toml"), ELECTION).unwrap();
+        fs::write(folder.join("election.toml"), format!("{confirmed}{ELECTION}")).unwrap();
     }
     let [folder, again] = &folders;
     let ballots = folder.join("ballots.csv");
