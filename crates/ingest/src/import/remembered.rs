@@ -48,8 +48,7 @@ pub(super) fn record(format: &mut ElectionFormat, tables: &[Table], request: &Re
             return (!["file", "sheet"].contains(&filter.column.as_str())).then(|| filter.option());
         };
         // Places that are left out of an added file were usually sent twice, or are still to come.
-        let is_place =
-            matches!(table.roles[column], Some(Role::Station | Role::Constituency | Role::Region | Role::Place));
+        let is_place = table.roles[column].is_some_and(Role::is_place);
         let header = &table.headers[column];
         let has_name = is_position(&filter.column) && !is_position(header) && !header.contains('=');
         let column = if has_name { header.clone() } else { filter.column.clone() };

@@ -15,6 +15,7 @@ use toml_edit::{Item, Table, Value};
 
 use super::Editor;
 use super::text::{ElectionText, get_str, items, name, push_unique};
+use crate::contests::is_second_round;
 use crate::plan::Plan;
 use crate::request::Request;
 
@@ -77,7 +78,8 @@ impl Editor<'_> {
     /// Replaces each stored runoff that its first round no longer calls anywhere with a notice. Its files stay in the
     /// folder.
     fn remove_lapsed_runoffs(&mut self) -> Result<(), ImportError> {
-        if !self.plan.is_stored || !self.request.details.second_round.is_empty() {
+        let is_stored = self.plan.is_stored && self.request.details.second_round.is_empty();
+        if !is_stored || !self.loaded()?.election.contests.iter().any(is_second_round) {
             return Ok(());
         }
         while let Err(law::Error::SecondRoundNotCalled { contest, .. }) = self.decide()? {

@@ -142,8 +142,8 @@ impl<'r> Editor<'r> {
     /// Returns the applicable edition of the law, or the earliest one if the election predates them all.
     fn edition(&self) -> &'static Edition {
         let election = &self.loaded.election;
-        let named = self.request.edition.map(|edition| edition.for_day(election.date)).or(election.named_edition());
-        named.or_else(|| Edition::on(election.date)).unwrap_or(&Edition::all()[0])
+        let edition = Edition::select(self.request.edition.or(election.named_edition()), Some(election.date));
+        edition.unwrap_or(&Edition::all()[0])
     }
 
     /// Applies the electoral law to the current count and returns the result of each contest.

@@ -172,7 +172,6 @@ pub const FLAGS: &[(&str, &[&str])] = &[
     ("write-ins-led", &["votes"]),
     // Unnamed candidates together have as many votes as a candidate who is elected or advances.
     ("others-lead", &["option", "votes"]),
-    // If the quota included the votes of both lists, the runner-up would have `otherwise` seats.
     // There are more votes against all than for the leading contender.
     ("against-all-leads", &["votes", "option", "option_votes"]),
     // The accounts do not add up, and using `other_base` instead of `base` would change the outcome. `outcome` and
@@ -190,8 +189,6 @@ pub const FLAGS: &[(&str, &[&str])] = &[
     ("entitled-differs", &["entitled", "on_list"]),
     // The ballot paper has "against all", but the edition does not provide for it.
     ("against-all-unforeseen", &[]),
-    // The runner-up's `product` is not an integer. It is rounded down, although the law's text on rounding is not
-    // available.
     // There are fewer contenders than seats.
     ("seats-left-empty", &["seats", "elected"]),
 ];

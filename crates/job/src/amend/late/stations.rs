@@ -6,7 +6,7 @@ use saylau_i18n::message::msg;
 use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, Argument, ImportError, Question, files};
 use saylau_sources::folder::matches_pattern;
-use saylau_tally::annulment::Area;
+use saylau_tally::annulment::{AnnulledStation, Area};
 use saylau_tally::count::StationCount;
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::text::Id;
@@ -230,12 +230,9 @@ impl Editor<'_> {
         if annulled.is_empty() {
             return Ok(());
         }
-        let is_awaited =
-            contest.awaited_stations().any(|old| annulled.iter().any(|new| may_be_same(&old.station, new)));
-        let has_voted_again = !is_awaited
-            && contest
-                .annulled_stations()
-                .any(|old| old.repeated && annulled.iter().any(|new| may_be_same(&old.station, new)));
+        let is_sent = |old: &AnnulledStation| annulled.iter().any(|new| may_be_same(&old.station, new));
+        let has_voted_again = !contest.awaited_stations().any(is_sent)
+            && contest.annulled_stations().any(|old| old.repeated && is_sent(old));
         let names = quoted_names(annulled);
         Err(if has_voted_again { msg!("station-voted-again", names) } else { msg!("station-is-annulled", names) }
             .into())

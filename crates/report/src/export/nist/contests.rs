@@ -3,7 +3,6 @@
 use saylau_tally::count::Account;
 use saylau_tally::election::{BallotOption, ContestKind, Election, Role};
 use saylau_tally::outcome::Outcome;
-use saylau_tally::rules::CustomRule;
 use saylau_tally::text::Language;
 use serde_json::Number;
 
@@ -47,9 +46,7 @@ pub(super) fn build_contest<'a>(
     let Paper { contest, constituency, .. } = paper;
     let ballot_kind = match &contest.kind {
         _ if paper.has_lists => BallotKind::Lists,
-        ContestKind::Referendum { .. } | ContestKind::Recall | ContestKind::Custom(CustomRule::Question { .. }) => {
-            BallotKind::Question
-        }
+        kind if kind.is_question() => BallotKind::Question,
         _ => BallotKind::Candidates,
     };
     let seats = contest.ranked_method(constituency).map(|(method, _)| method.seats()).or(constituency.seats);
