@@ -1,7 +1,7 @@
 //! Fuzzes the importer with undescribed files.
 
 use jiff::civil::date;
-use saylau_ingest::checks::Check;
+use saylau_ingest::Check;
 use saylau_ingest::import::{Candidate, DraftChoices, ImportError, ReadOptions, Request, import, inspect};
 use saylau_ingest::{ErrorKind, Options};
 use saylau_sources::input::InputPath;

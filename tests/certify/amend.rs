@@ -20,7 +20,7 @@ fn recount(rows: &[&str]) -> String {
 }
 
 impl Workdir {
-    fn record_of(&self, out: &str) -> Value {
+    pub(super) fn record_of(&self, out: &str) -> Value {
         serde_json::from_str(&self.read(&format!("{out}/record.json"))).unwrap()
     }
 

@@ -35,6 +35,7 @@ mod protocol;
 mod questions;
 mod ranked;
 mod recounts;
+mod removal;
 mod repeat_elections;
 mod reports;
 mod secrecy;
@@ -46,6 +47,7 @@ mod totals;
 mod trust;
 mod undated;
 mod unread;
+mod ways_in;
 mod whole_election;
 
 use std::collections::{BTreeMap, BTreeSet};

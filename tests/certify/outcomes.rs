@@ -124,7 +124,7 @@ fn copy_keeps_empty_answers_and_inconsistent_ballots() {
     let question = |text: &str| tally(text, &["--date=2024-06-09", "--rule=question"]);
     let votes = "Precinct,Ballots,Invalid,Yes,No,Abstain\n1,517,3,300,200,14\n2,290,4,150,110,26\n3,603,2,280,290,31\n";
     assert_prints(&question(votes), &["\n@headline-adopted()"]);
-    for text in [votes.replace("517", "617").replace("603", "703"), votes.replace("290,4,150,110", "180,4,150,")] {
+    for text in [votes.replace("517", "617").replace("603", "703"), votes.replace("290,4,150,110", "290,4,150,")] {
         let run = question(&text);
         assert!(
             (run.stderr.contains("warning") || run.stderr.contains("error"))

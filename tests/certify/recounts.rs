@@ -42,8 +42,21 @@ fn recount_of_later_preferences_is_not_ignored() {
     dir.save("early.csv", numbered(header, &[("1,Ash,Oak", 5), ("1,Elm,Oak", 6), ("2,Oak,Ash", 3)]));
     dir.save("recount.csv", numbered(header, &[("2,Oak,Elm", 3)]));
     dir.stdout("certify early.csv --rule instant-runoff --date 2005-12-04 --out first");
-    let output = dir.certify_error(&format!("first-election recount.csv {REPLACE}"), 2);
-    assert!(output.contains_like("@ranked-not-correctable()"), "{output}");
+    for (file, out, winner) in
+        [("recount.csv", "second", "Elm"), ("recount.csv", "second", "Elm"), ("early.csv", "third", "Ash")]
+    {
+        let output = dir.stdout(&format!("certify first-election {file} {REPLACE} --out {out}"));
+        assert!(
+            output.contains(&format!("{winner} is elected")) && output.contains_like("@ballots-recounted()"),
+            "{output}"
+        );
+        dir.stdout(&format!("verify {out} --inputs first-election"));
+    }
+    assert_eq!(
+        dir.read("first-election/election.toml").matches("use = \"recount\"").count(),
+        2,
+        "a repeated command adds nothing"
+    );
 }
 
 #[test]
@@ -65,15 +78,19 @@ fn recount_removes_a_runoff_that_is_no_longer_due() {
 }
 
 #[test]
-fn runoff_that_is_still_due_elsewhere_is_kept() {
+fn recount_removes_the_runoff_of_one_constituency() {
     let (dir, header) = (Workdir::new(), "constituency,station,candidate,votes\n");
     dir.save("early.csv", format!("{header}1,1,Ash,49\n1,1,Elm,31\n1,1,Oak,20\n2,2,Fir,45\n2,2,Yew,35\n2,2,Lime,20\n"));
     dir.save("second.csv", format!("{header}1,1,Ash,40\n1,1,Elm,60\n2,2,Fir,55\n2,2,Yew,45\n"));
     dir.save("recount.csv", format!("{header}1,1,Ash,51\n1,1,Elm,29\n1,1,Oak,20\n"));
     dir.stdout("certify early.csv --kind majilis-constituency --date 2004-09-19 --second-round second.csv --second-date 2004-10-03 --out first");
-    let before = dir.read("first-election/election.toml");
-    dir.certify_error(&format!("first-election recount.csv {REPLACE}"), 2);
-    assert_eq!(dir.read("first-election/election.toml"), before);
+    let output = dir.stdout(&format!("certify first-election recount.csv {REPLACE} --out second"));
+    assert!(output.contains_like("@runoff-obsolete()"), "{output}");
+    let results = &dir.record_of("second")["results"];
+    let elected = [0, 1].map(|round| &results[round]["determinations"][0]["outcome"]["elected"][0]);
+    assert_eq!(elected, ["Ash", "Fir"]);
+    dir.stdout("verify second --inputs first-election");
+    dir.stdout("verify first --inputs first-election");
 }
 
 fn with_annulled_stations() -> Workdir {
@@ -93,9 +110,12 @@ fn repeat_voting_comes_as_totals_and_as_ballots() {
     dir.stdout("certify first-election --repeat-voting ballots.csv --repeat-date 2006-01-15 --out final");
     assert_has_votes(&dir, "final", "404,238");
     dir.save("recount.csv", "station,Ash,Elm\n2,101,29\n");
+    let earlier = REPLACE.replace("2006-01-20", "2006-01-14");
     assert!(
-        dir.certify_error(&format!("first-election recount.csv {REPLACE}"), 2).contains_like("@station-voted-again()")
+        dir.certify_error(&format!("first-election recount.csv {earlier}"), 2).contains_like("@station-voted-again()")
     );
+    dir.stdout(&format!("certify first-election recount.csv {REPLACE} --out recounted"));
+    assert_has_votes(&dir, "recounted", "405,237");
 }
 
 #[test]

@@ -48,8 +48,13 @@ fn profiles_match_sample_totals() {
         // With a rule, the files are counted by the drafted `election.toml`.
         for rule in [None, Some(Rule::Plurality)] {
             let choices = DraftChoices { rule, seats: rule.map(|_| 1), ..DraftChoices::default() };
-            let imported =
-                import(&Request::new(&files, choices, &reading)).unwrap_or_else(|error| panic!("{name}: {error}"));
+            let imported = import(&Request::new(
+                &files,
+                choices,
+                &reading,
+                &saylau_ingest::Files::new(saylau_ingest::Digests::Compute),
+            ))
+            .unwrap_or_else(|error| panic!("{name}: {error}"));
             assert!(imported.reading.notes[0].to_string().contains(&name), "{name}");
             assert_eq!(sums(&imported.count.unwrap_or_else(|error| panic!("{name}: {error}"))), stated, "{name}");
         }

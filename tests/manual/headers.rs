@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 #[test]
 fn page_lists_exactly_the_documented_headers() {
-    let words = include_str!("../../crates/ingest/src/import/words.txt").lines();
+    let words = include_str!("../../crates/ingest/src/dictionary/words.txt").lines();
     let documented: BTreeMap<_, _> = words.filter_map(|line| line.strip_prefix("header-")?.split_once(" = ")).collect();
 
     let page = include_str!("../../docs/reference/headers.md").replace('`', "");

@@ -7,7 +7,7 @@ use std::fmt::Write;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use saylau_ingest::checks::Check;
+use saylau_ingest::Check;
 use serde_json::Value;
 
 use crate::program::{Run, fixtures, saylau_in};

@@ -3,7 +3,8 @@
 use std::path::{Path, PathBuf};
 
 use jiff::civil::Date;
-use saylau_ingest::import::{Argument, words};
+use saylau_ingest::import::Argument;
+use saylau_ingest::import::words;
 use saylau_job::Election;
 use saylau_sources::form::Keep;
 

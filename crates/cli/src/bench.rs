@@ -12,10 +12,14 @@ use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 
 use jiff::civil::date;
+use job::Job;
+use sample::Sample;
 use saylau_i18n::message::msg;
-use saylau_ingest::checks::Check;
+use saylau_ingest::Check;
+use saylau_job::paths::io_error;
 use saylau_record::staging::Staging;
 use saylau_tally::Kind;
+use scanner::Stages;
 use serde_json::json;
 
 use crate::arguments::parse_with_unit;
@@ -23,10 +27,6 @@ use crate::election_args::ElectionArgs;
 use crate::exit::{Exit, Failure};
 use crate::output::{print_json, quiet, stderr, stdout};
 use crate::overwrite::OutputKind;
-use job::Job;
-use sample::Sample;
-use saylau_job::paths::io_error;
-use scanner::Stages;
 
 const EXAMPLE: &str = "\
 Examples:

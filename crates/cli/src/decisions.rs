@@ -9,8 +9,8 @@ use crate::options::WithOptions;
 use saylau_job::Election;
 
 #[derive(Clone, clap::Args)]
-#[command(group(clap::ArgGroup::new("decided").args(["lot", "ruling", "accept", "annul", "replace"]).multiple(true)))]
-#[command(group(clap::ArgGroup::new("reasoned").args(["accept", "annul", "replace"]).multiple(true)))]
+#[command(group(clap::ArgGroup::new("decided").args(["lot", "ruling", "accept", "annul", "replace", "remove"]).multiple(true)))]
+#[command(group(clap::ArgGroup::new("reasoned").args(["accept", "annul", "replace", "remove"]).multiple(true)))]
 pub(crate) struct DecisionArgs {
     /// The winner of a tie drawn by lot. Repeat for each tie, in order
     #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
@@ -39,7 +39,11 @@ pub(crate) struct DecisionArgs {
     /// Record the new protocols of stations that are already counted as corrections
     #[arg(long, requires_all = ["reason", "decided_by", "decided_on"])]
     replace: bool,
-    /// The reason for --accept, --annul or --replace, recorded in the result
+    /// Take a file of votes out of an election folder. The file stays there, and the result names it
+    #[arg(long, value_name = "FILE", requires = "reason")]
+    remove: Vec<String>,
+
+    /// The reason for --accept, --annul, --replace or --remove, recorded in the result
     #[arg(long, value_name = "TEXT", requires = "reasoned", value_parser = clap::builder::NonEmptyStringValueParser::new())]
     reason: Option<String>,
     /// The date of these decisions; none is recorded by default
@@ -64,6 +68,7 @@ impl DecisionArgs {
             .with("annul-in", &self.annul_in)
             .with("votes-again", &self.votes_again)
             .option("replace", self.replace)
+            .with("remove", &self.remove)
             .with("reason", &self.reason)
             .with("decided-on", self.decided_on)
             .with("decided-by", &self.decided_by)
@@ -77,6 +82,7 @@ impl DecisionArgs {
             && self.ruling.is_empty()
             && self.accept.is_empty()
             && self.annul.is_empty()
+            && self.remove.is_empty()
             && self.repeat_voting.is_empty()
             && self.corrections.is_none())
     }

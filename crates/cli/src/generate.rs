@@ -1,13 +1,11 @@
 //! `saylau generate`: generates a rehearsal election from the result of another election.
 
-use std::fs;
 use std::num::NonZeroU64;
 use std::path::PathBuf;
 
 use clap::ValueEnum;
 use saylau_i18n::message::msg;
 use saylau_ingest::{Options, load};
-use saylau_job::copy_settings;
 use saylau_record::staging::Staging;
 
 use crate::arguments::certify_command;
@@ -116,8 +114,6 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     // the next one.
     let staging = Staging::new(out)?;
     let Generated { stations, ballots, bytes, faults } = generate(base, &settings, &staging.join("folder"))?;
-    let definition = staging.join("folder/election.toml");
-    fs::write(&definition, copy_settings(&fs::read_to_string(&definition)?, &loaded)?)?;
     staging.put("folder", out)?;
     let mut next = format!("next: {}", certify_command(out));
     if faults > 0 {

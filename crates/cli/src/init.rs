@@ -103,7 +103,7 @@ fn report(
         let assumed = plan.iter().flat_map(|plan| plan.assumptions(language));
         json!({
             "folder": out.to_string_lossy(),
-            "open": plan.iter().flat_map(|plan| &plan.open).map(|open| open.name()).collect::<Value>(),
+            "open": plan.iter().flat_map(|plan| &plan.draft.open).map(|open| open.name()).collect::<Value>(),
             "assumed": assumed.map(|why| json!({ "why": why, "about": "" })).collect::<Value>(),
             "notes": notes,
             "reading": description,
@@ -159,7 +159,7 @@ fn init_without_files(arguments: &Arguments, out: &Path, date: Date) -> Result<E
 fn summary_lines(language: Language, plan: Option<&Plan>, messages: &[String], out: &Path) -> Vec<String> {
     let words = Words::new(language);
     let mut lines = vec![tr!(words, "init-written", file = out.join("election.toml").to_string_lossy())];
-    let open = plan.map_or_default(|plan| plan.open.as_slice());
+    let open = plan.map_or_default(|plan| plan.draft.open.as_slice());
     if !open.is_empty() {
         lines.push(tr!(words, "init-open"));
     }

@@ -4,7 +4,8 @@ use std::io::Write;
 use std::path::PathBuf;
 
 use saylau_i18n::message::{Message, msg};
-use saylau_ingest::import::{self, ColumnReading, Role, Shape, TableReading};
+use saylau_ingest::import::Shape;
+use saylau_ingest::import::{self, ColumnReading, Role, TableReading};
 use saylau_job::Question;
 use saylau_tally::text::{Language, visible};
 use serde_json::{Value, json};

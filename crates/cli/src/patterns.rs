@@ -4,7 +4,7 @@ use std::io;
 use std::path::{Component, Path, PathBuf};
 
 use saylau_i18n::message::msg;
-use saylau_ingest::import::files::is_clutter;
+use saylau_ingest::import::paths::is_clutter;
 
 use crate::exit::Failure;
 

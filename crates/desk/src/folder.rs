@@ -19,8 +19,7 @@ use saylau_tally::election::{Contest, Election};
 use saylau_tally::law::{Edition, standing_decisions};
 use saylau_tally::outcome::{DecisionKind, RecordedDecision};
 use saylau_tally::replacement::EarlierResults;
-use saylau_tally::text::escape_cell;
-use saylau_tally::text::{Id, Language, Text};
+use saylau_tally::text::{Id, Language, Text, escape_cell};
 
 use crate::night::{Definition, ElectionNight, Figures, SheetId, Station, Status};
 use crate::pages::figure;

@@ -186,6 +186,8 @@ choice-has-role = it has this role
 strict-needs-role = --strict needs a role for { $column }, which is not a documented header.
 choice-names-or-table = the names, or a table of them
 strict-needs-ballot-paper = --strict needs the ballot paper.
+strict-folder-paper = --strict needs the ballot paper of “{ $contest }”, but its names were taken from the files. Check them, and remove `ballot-paper` from `assumed`, or list them instead of `options`.
+strict-folder-roles = --strict allows no inferred role, but the roles of some columns were inferred. Check the sources, and set `columns = "stated"` in each `[[reading]]`.
 ask-unassigned-figures = { $column } contains figures but has no role. What are they?
 choice-ballot-weights = how many times each ballot counts
 choice-stations = the stations

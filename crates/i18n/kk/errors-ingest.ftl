@@ -174,6 +174,8 @@ choice-has-role = оның рөлі осы
 strict-needs-role = --strict үшін { $column } рөлін көрсету керек: құжаттамада мұндай тақырып жоқ.
 choice-names-or-table = есімдер немесе олардың кестесі
 strict-needs-ballot-paper = --strict үшін бюллетеньдегі нұсқалар тізімі керек.
+strict-folder-paper = --strict үшін «{ $contest }» бюллетені керек, ал оның есімдері файлдардан алынған. Оларды тексеріп, `assumed` ішінен `ballot-paper` мәнін алып тастаңыз немесе `options` орнына тізіп жазыңыз.
+strict-folder-roles = --strict болжанған рөлдерге жол бермейді, ал кейбір бағандардың рөлі болжанған. Дереккөздерді тексеріп, әр `[[reading]]` ішінде `columns = "stated"` деп жазыңыз.
 ask-unassigned-figures = { $column } ішінде сандар бар, бірақ оның рөлі жоқ. Бұл қандай сандар?
 choice-ballot-weights = әр бюллетень неше рет саналатыны
 choice-stations = учаскелер

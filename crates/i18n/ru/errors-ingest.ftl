@@ -198,6 +198,8 @@ choice-has-role = у него эта роль
 strict-needs-role = Для --strict нужно указать роль столбца { $column }: такого заголовка нет в документации.
 choice-names-or-table = имена или таблица с ними
 strict-needs-ballot-paper = Для --strict нужен список вариантов в бюллетене.
+strict-folder-paper = Для --strict нужен бюллетень «{ $contest }», а его имена взяты из файлов. Проверьте их и уберите `ballot-paper` из `assumed` или перечислите их вместо `options`.
+strict-folder-roles = --strict не допускает угаданных ролей, а роли некоторых столбцов угаданы. Проверьте источники и укажите `columns = "stated"` в каждом `[[reading]]`.
 ask-unassigned-figures = В столбце { $column } есть числа, но у него нет роли. Что это за числа?
 choice-ballot-weights = сколько раз считается каждый бюллетень
 choice-stations = участки

@@ -31,55 +31,40 @@
 #![deny(unsafe_code)]
 #![warn(clippy::missing_errors_doc)]
 
-mod annulments;
-mod assemble;
-#[doc(hidden)]
-pub mod below;
-mod builder;
-#[doc(hidden)]
-pub mod checks;
-mod corrections;
-mod cvr;
-mod decided;
-mod described;
-mod doubts;
-mod grouped;
+// Each module uses only those that are declared before it.
+mod exports;
+
+mod count;
+
+mod dictionary;
+
+mod table;
+
+mod questions;
+
 #[doc(hidden)]
 pub mod import;
-mod inputs;
-mod list_settings;
-mod lists;
-mod load;
-mod loaded;
-mod options;
-mod part_stations;
-mod premises;
-mod rankings;
-mod readers;
-mod register;
-mod row_set;
-mod scope;
-mod secrecy;
-mod unstated;
-mod withdrawals;
 
-pub use builder::{Column, Count, CsvFile, Import, Outcome, Undecided};
-pub use checks::Check;
-pub use import::{Answer, Argument, ImportError, Question};
+mod builder;
+
 pub use jiff::civil::Date;
-pub use loaded::{CompletedRecord, Loaded};
 pub use saylau_sources::error::{Error, ErrorKind};
 pub use saylau_tally::finding::{Finding, Severity};
 pub use saylau_tally::{ContestKind, CustomRule, ListSettings, ThresholdIn, Verdict};
 
+pub use self::builder::{Column, Count, CsvFile, Import, Outcome, Undecided};
+pub use self::count::loaded::{CompletedRecord, Loaded};
+pub use self::questions::Check;
+pub use self::questions::question::{Answer, Argument, ImportError, Question};
+
 // For the other crates of this workspace.
 #[doc(hidden)]
 pub use self::{
-    decided::Decided,
-    doubts::completeness::region_count_on,
-    doubts::lines::lines_at,
-    grouped::Digests,
-    load::{load, load_by_profile, load_files, load_folder, source},
-    options::Options,
-    unstated::ballots_cast,
+    count::decided::Decided,
+    count::files::{Digests, Files},
+    count::findings::{completeness::region_count_on, lines::lines_at},
+    count::options::Options,
+    count::unstated::ballots_cast,
+    count::{load, load_by_profile, load_files, load_folder, lower_commissions, source},
+    questions::{StoredTables, check_voters},
 };

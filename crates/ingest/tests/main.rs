@@ -14,6 +14,7 @@ mod generated;
 mod import;
 mod impossible;
 mod large_files;
+mod layers;
 mod legacy_keys;
 mod manifest;
 mod mappings;

@@ -13,13 +13,13 @@ use saylau_tally::secrecy::StationGroup;
 use crate::drafted_folder::{DraftedFolder, Stamps, default_result_path, election_folder_path};
 use crate::election_folder::TOML;
 use crate::history::{History, is_amendable};
-use crate::import::check_stored;
+use crate::import::OpenFolder;
 use crate::paths::{aggregate_folder_name, is_election_folder, sibling_result_path, strip_extensions};
 use crate::plan::find_file;
-use crate::request::Purpose;
+use crate::request::{Purpose, Request};
 use crate::resolve::ResolvedElection;
-use crate::succession::Succession;
-use crate::{Decided, Election, Error, Plan, Reading, succession, validate};
+use crate::succession::{self, Succession};
+use crate::{Decided, Election, Error, Plan, Reading, validate};
 
 /// An election that has been counted and decided, but not yet certified.
 pub struct Counted {
@@ -51,7 +51,10 @@ pub(crate) enum Origin {
 impl Election {
     fn count_resolved(&self, resolved: &ResolvedElection) -> Result<Counted, Error> {
         let (decided, reading, origin) = match resolved.election_folder()? {
-            Some(folder) if resolved.has_options() => resolved.decide_amended(folder)?,
+            Some(folder) if resolved.has_options() => {
+                let stamps = Stamps::from_inputs(resolved);
+                resolved.decide_amended(folder, resolved.open_folder(folder)?, stamps)?
+            }
             Some(folder) => resolved.decide_stored(folder)?,
             None => resolved.decide_drafted()?,
         };
@@ -101,15 +104,18 @@ impl ResolvedElection<'_> {
     }
 
     fn decide_stored(&self, folder: &InputPath) -> Result<(Decided, Reading, Origin), Error> {
-        let decided = Decided::from_folder(folder, self.settings.edition, &self.options())?;
-        self.reject_uncounted_votes(folder, &decided.loaded)?;
+        let stamps = Stamps::from_inputs(self);
+        let (mut opened, request) = self.open_folder(folder)?;
+        let loaded = std::mem::replace(&mut opened.count, Err(saylau_ingest::Error::internal("the count was taken")))
+            .map_err(|error| error.in_folder(folder))?;
+        self.reject_uncounted_votes(folder, &loaded)?;
         // The user may have added rows to the folder's corrections table.
-        if !self.settings.is_provisional
-            && succession::find_for_folder(folder, &decided.loaded, false, false)?.is_some()
-        {
-            return self.decide_amended(folder);
+        if !self.settings.is_provisional && succession::find_for_folder(folder, &loaded, false, false)?.is_some() {
+            opened.count = Ok(loaded);
+            return self.decide_amended(folder, (opened, request), stamps);
         }
-        check_stored(folder, &decided.loaded, &self.options())?;
+        let decided = Decided::from_loaded(folder, loaded, self.settings.edition)?;
+        opened.ask(&decided.loaded)?;
         let reading = Reading::from_loaded(&decided.loaded);
         Ok((decided, reading, Origin::Stored(folder.clone())))
     }
@@ -125,9 +131,13 @@ impl ResolvedElection<'_> {
         find_succession(&loaded)?.map_or(Ok(loaded), |succession| self.apply_succession(plan, &succession))
     }
 
-    fn decide_amended(&self, folder: &InputPath) -> Result<(Decided, Reading, Origin), Error> {
-        let stamps = Stamps::from_inputs(self);
-        let mut plan = self.plan_amendment(folder)?;
+    fn decide_amended(
+        &self,
+        folder: &InputPath,
+        opened: (OpenFolder, Request),
+        stamps: Stamps,
+    ) -> Result<(Decided, Reading, Origin), Error> {
+        let mut plan = self.plan_amendment(folder, opened)?;
         validate::require_second_date(&plan)?;
         let reading = Reading::from_plan(&plan);
         let adds_votes = plan.adds_votes;

@@ -53,7 +53,8 @@ impl Decided {
         edition: Option<&'static Edition>,
         options: &Options,
     ) -> Result<Self, Error> {
-        let loaded = load_folder(folder, options).map_err(|error| error.in_folder(folder))?;
+        let loaded = load_folder(folder, &saylau_ingest::Files::new(saylau_ingest::Digests::Compute), options)
+            .map_err(|error| error.in_folder(folder))?;
         Self::from_loaded(folder, loaded, edition)
     }
 

@@ -49,7 +49,7 @@ impl EarlierState {
     pub(crate) fn count(&self, folder: &InputPath, options: &Options) -> Result<Loaded, Error> {
         let toml = find_file(&self.files, TOML).cloned().unwrap_or_else(|| folder.join(TOML));
         let text = toml.read_to_string().map_err(read_error(&toml))?;
-        Ok(saylau_ingest::Digests::Compute
+        Ok(saylau_ingest::Files::new(saylau_ingest::Digests::Compute)
             .load(&text, &self.files, options)
             .map_err(|error| error.in_folder(folder))?)
     }

@@ -81,14 +81,14 @@ pub fn write(plan: &mut Plan, out: &Path) -> Result<Vec<PathBuf>, Error> {
 /// draft is updated to refer to them in place.
 fn files_to_copy(out: &Path, plan: &mut Plan) -> Result<Vec<(InputPath, String)>, Error> {
     let root = fs::canonicalize(out).ok();
-    let mut files = Vec::new();
+    let (mut files, mut in_place) = (Vec::new(), BTreeMap::new());
     for (from, name) in plan.files.clone() {
         let relative = root
             .as_ref()
             .filter(|_| from.is_on_disk())
             .and_then(|root| relative_name(&from.canonicalize().ok()?, root));
         if let Some(relative) = relative {
-            plan.rename(&name, &relative);
+            in_place.insert(name, relative);
             continue;
         }
         let to = out.join(&name);
@@ -101,6 +101,8 @@ fn files_to_copy(out: &Path, plan: &mut Plan) -> Result<Vec<(InputPath, String)>
         }
         files.push((from, name));
     }
+    plan.rename_files(|name| in_place.get(name).cloned());
+    plan.write_text()?;
     Ok(files)
 }
 

@@ -7,9 +7,8 @@
 use std::sync::Arc;
 
 use saylau_i18n::message::msg;
-use saylau_ingest::Loaded;
-use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, Argument, ImportError, Question};
+use saylau_ingest::{Check, Loaded};
 use saylau_record::digest::sha256;
 use saylau_record::published::{Protection, Published};
 use saylau_record::record::Record;

@@ -1,10 +1,8 @@
 //! Passes files of votes to the importer, or loads an election folder, and applies the amendments.
 
 use saylau_i18n::message::{Message, msg};
-use saylau_ingest::checks::{check_folder, check_voters};
-use saylau_ingest::import::{self, Candidate, ImportError, Question, Reading, files};
-use saylau_ingest::{Loaded, Options, load_folder};
-use saylau_manifest::manifest::ElectionFormat;
+use saylau_ingest::import::{self, Candidate, ImportError, Question, Reading, paths};
+use saylau_ingest::{Loaded, StoredTables, check_voters, load_folder};
 use saylau_record::signers::read_usable;
 use saylau_sources::error::Error;
 use saylau_sources::folder::cannot_read;
@@ -15,7 +13,7 @@ use crate::amend::{Editor, is_same_file, lower_commissions};
 use crate::election_folder::TOML;
 use crate::paths::relative_name;
 use crate::pipes::buffer_pipes;
-use crate::plan::{Plan, find_file};
+use crate::plan::Plan;
 use crate::request::Request;
 use crate::side_tables::{SideTable, roll};
 
@@ -38,7 +36,7 @@ pub(crate) fn plan_files(request: &Request) -> Result<Plan, ImportError> {
         is_paper_of_first_round: request.details.is_runoff && paper.len() > 2,
         ..request.for_importer(&votes, &paper)
     })?;
-    let mut plan = Editor::amend(imported.into(), &request)?;
+    let mut plan = Editor::amend(Plan::imported(imported, &request), &request)?;
     plan.count.iter().try_for_each(check_voters)?;
     plan.reading.notes.extend(request.other_law_note());
     plan.piped = piped;
@@ -52,42 +50,47 @@ pub(crate) fn inspect_files(request: &Request) -> Result<(Reading, Vec<Question>
     import::inspect(&import::Request { second_round: &runoff, ..request.for_importer(&votes, &paper) })
 }
 
-/// Applies the request's amendments to the election in `folder`, and counts it. Nothing is written.
-pub(crate) fn plan_folder(folder: &InputPath, request: &Request) -> Result<Plan, ImportError> {
-    let (loaded, toml) = (load_folder(folder, &request.options), read_manifest(folder)?);
-    let with_name = |file: InputPath| {
-        let name = relative_name(&file, folder)?;
-        (name != TOML).then_some((file, name))
-    };
-    let files = files::expand(std::slice::from_ref(folder))?.into_iter().filter_map(with_name).collect();
-    let mut request = request.clone();
-    request.edition = request.edition.or_else(|| loaded.as_ref().ok()?.election.named_edition());
-    request.reading.confirmed.extend(ElectionFormat::parse(&toml).into_iter().flat_map(|stored| stored.confirmed));
-    let mut plan = Plan::new(toml, files, loaded);
-    plan.is_stored = true;
-    let plan = Editor::amend(plan, &request)?;
-    if let Ok(loaded) = &plan.count {
-        let file = |name: &str| find_file(&plan.files, name).cloned();
-        check_count(&plan.toml, &file, loaded, &request.options)?;
+/// An election folder that has been counted as it is.
+pub(crate) struct OpenFolder<'f> {
+    folder: &'f InputPath,
+    toml: Result<String, Error>,
+    tables: StoredTables,
+    pub count: Result<Loaded, Error>,
+}
+
+impl<'f> OpenFolder<'f> {
+    pub(crate) fn new(folder: &'f InputPath, Request { passes, options, .. }: &Request) -> Self {
+        let path = folder.join(TOML);
+        let toml = path.read_to_string().map_err(|error| cannot_read(&path.display().to_string(), &error));
+        let tables = StoredTables::open(folder, passes, options);
+        Self { folder, toml, tables, count: load_folder(folder, passes, options) }
     }
-    Ok(plan)
-}
 
-/// Runs the importer's checks on the count of an unchanged election folder.
-pub(crate) fn check_stored(folder: &InputPath, loaded: &Loaded, options: &Options) -> Result<(), ImportError> {
-    let file = |name: &str| Some(folder.join(name)).filter(InputPath::is_file);
-    check_count(&read_manifest(folder)?, &file, loaded, options)
-}
+    /// Asks about the unchanged election, given its count.
+    pub(crate) fn ask(self, loaded: &Loaded) -> Result<(), ImportError> {
+        self.tables.ask(&self.toml?, loaded, false)?;
+        Ok(check_keys(loaded)?)
+    }
 
-fn check_count(
-    toml: &str,
-    file: &(dyn Fn(&str) -> Option<InputPath> + Sync),
-    loaded: &Loaded,
-    options: &Options,
-) -> Result<(), ImportError> {
-    check_folder(toml, file, loaded, options)?;
-    check_keys(loaded)?;
-    check_voters(loaded)
+    /// Applies the request's amendments, and asks about the election. Nothing is written.
+    pub(crate) fn amend(self, request: &Request) -> Result<Plan, ImportError> {
+        let Self { folder, toml, tables, count } = self;
+        let with_name = |file: InputPath| {
+            let name = relative_name(&file, folder)?;
+            (name != TOML).then_some((file, name))
+        };
+        let files = paths::expand(std::slice::from_ref(folder))?.into_iter().filter_map(with_name).collect();
+        let mut request = request.clone();
+        request.edition = request.edition.or_else(|| count.as_ref().ok()?.election.named_edition());
+        let plan = Plan::stored(toml?, files, count, &request)?;
+        request.reading.confirmed.extend_from_slice(&plan.draft.format.confirmed);
+        let plan = Editor::amend(plan, &request)?;
+        if let Ok(loaded) = &plan.count {
+            tables.ask(&plan.toml, loaded, request.reading.is_strict)?;
+            check_keys(loaded)?;
+        }
+        Ok(plan)
+    }
 }
 
 /// Returns an error if a member's key cannot be used for signing. Loading accepts such keys, because stored results may
@@ -98,11 +101,6 @@ fn check_keys(loaded: &Loaded) -> Result<(), Message> {
         Some(member) => Err(msg!("member-key-damaged", member = member.id)),
         None => Ok(()),
     }
-}
-
-fn read_manifest(folder: &InputPath) -> Result<String, Error> {
-    let path = folder.join(TOML);
-    path.read_to_string().map_err(|error| cannot_read(&path.display().to_string(), &error))
 }
 
 /// Returns the files of the first round and those of the runoff.
@@ -120,15 +118,18 @@ impl Request<'_> {
             edition: self.edition,
             quorum: self.quorum,
             options: self.options,
-            digests: self.digests,
-            ..import::Request::new(files, self.choices.clone(), &self.reading)
+            ..import::Request::new(files, self.choices.clone(), &self.reading, &self.passes)
         }
     }
 
     /// Returns the ballot paper of `--candidates`; empty without that option.
     pub(crate) fn paper(&self) -> Result<Vec<Candidate>, ImportError> {
         let Some(path) = &self.details.candidates else { return Ok(Vec::new()) };
-        Ok(SideTable::read(path, self)?.candidates(self)?.into_iter().map(Candidate::from).collect())
+        let mut lines = SideTable::read(path, self)?.candidates(self)?;
+        for facts in lines.iter_mut().map(|line| &mut line.facts).filter(|facts| facts.withdrew_on.is_some()) {
+            facts.classify_withdrawal(self.day.unwrap_or(jiff::civil::Date::MIN));
+        }
+        Ok(lines.into_iter().map(Candidate::from).collect())
     }
 
     /// Removes the tables that options name and `election.toml` from `paths` and from the folders among them, unless no
@@ -142,7 +143,7 @@ impl Request<'_> {
         let is_table = |file: &InputPath| {
             tables.iter().any(|table| table.file_name() == file.file_name() && is_same_file(table, file))
         };
-        let (found, votes): (Vec<_>, Vec<_>) = files::expand(&paths)?.into_iter().partition(is_table);
+        let (found, votes): (Vec<_>, Vec<_>) = paths::expand(&paths)?.into_iter().partition(is_table);
         Ok(if found.is_empty() || votes.is_empty() { paths } else { votes })
     }
 }

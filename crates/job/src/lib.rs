@@ -51,7 +51,6 @@ pub mod validate;
 mod verify;
 
 pub use self::amend::lapsed::lapse_warning;
-pub use self::amend::list_settings::copy_settings;
 pub use self::chamber::{Chamber, Deputy, Race};
 pub use self::contradictions::{contradiction, contradicts};
 pub use self::counted::Counted;

@@ -1,7 +1,8 @@
 //! Compares and quotes the names of candidates and places.
 
 use saylau_i18n::message::{Message, msg};
-use saylau_ingest::import::{joined, words};
+use saylau_ingest::import::joined;
+use saylau_ingest::import::words;
 use saylau_sources::alike::fold;
 use saylau_sources::sheet::one_line;
 use saylau_tally::count::Account;

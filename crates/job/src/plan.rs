@@ -1,30 +1,29 @@
 //! An `election.toml` with its files and its count.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use saylau_i18n::message::Message;
 use saylau_ingest::Loaded;
-use saylau_ingest::import::{Cache, Imported, Open, Reading};
+use saylau_ingest::import::{Draft, Imported, Reading};
+use saylau_manifest::manifest::{AssumptionFormat, ElectionFormat, SourceFormat};
 use saylau_sources::error::Error;
 use saylau_sources::input::{InputPath, Store};
 use saylau_tally::text::{Language, visible};
 use tempfile::TempDir;
-use toml_edit::Table;
 
-use crate::amend::text::ElectionText;
 use crate::election_folder::TOML;
 use crate::history::in_memory_file;
 use crate::request::Request;
 
 /// A drafted or amended election with its count.
-#[expect(clippy::struct_excessive_bools, reason = "each field is an independent fact")]
 pub struct Plan {
     /// The text of `election.toml`.
     pub toml: String,
     /// Each file of the election folder except `election.toml`, with its name there.
     pub files: Vec<(InputPath, String)>,
-    /// The settings that the user must fill in before anything can be decided.
-    pub open: Vec<Open>,
+    /// The election as typed keys, and the settings that the user must still fill in.
+    pub draft: Draft,
     /// The count. While a setting is open, the count uses a placeholder for it and nobody is elected.
     pub count: Result<Loaded, Error>,
     /// How the files were read. Those that were already in the election folder are not described.
@@ -34,53 +33,83 @@ pub struct Plan {
     /// Whether the files identify who cast each ballot, so that the election folder must not be published.
     pub(crate) names_voters: bool,
     pub(crate) lacks_second_date: bool,
-    /// Whether the election was loaded from its folder, so that its files are already in place.
-    pub(crate) is_stored: bool,
+    /// The text that the election had in its folder, if it was loaded from one.
+    stored: Option<String>,
     /// Whether files of votes were added to a stored election.
     pub(crate) adds_votes: bool,
     /// The number of decimal places of the weights, if ballots are weighted.
     pub(crate) weight_decimals: Option<u8>,
-    pub(crate) cache: Cache,
+    pub(crate) passes: Arc<saylau_ingest::Files>,
     /// The store that contains the files.
     pub(crate) store: Store,
     /// The temporary folder with copies of piped input.
     pub(crate) piped: Option<TempDir>,
 }
 
-impl From<Imported> for Plan {
-    fn from(imported: Imported) -> Self {
-        let Imported { toml, files, open, count, reading, is_closed, lacks_second_date, weight_decimals, cache } =
-            imported;
+impl Plan {
+    pub(crate) fn imported(imported: Imported, request: &Request) -> Self {
+        let Imported { draft, files, count, reading, is_closed, lacks_second_date, weight_decimals } = imported;
         Self {
-            open,
             reading,
             has_explicit_papers: is_closed,
             lacks_second_date,
             weight_decimals,
-            cache,
-            ..Self::new(toml, files, count)
+            ..Self::new(draft, files, count, request)
         }
     }
-}
 
-impl Plan {
-    pub(crate) fn new(toml: String, files: Vec<(InputPath, String)>, count: Result<Loaded, Error>) -> Self {
+    pub(crate) fn stored(
+        toml: String,
+        files: Vec<(InputPath, String)>,
+        count: Result<Loaded, Error>,
+        request: &Request,
+    ) -> Result<Self, Error> {
+        let draft = Draft { format: ElectionFormat::parse(&toml)?, open: Vec::new() };
+        let weights = draft
+            .format
+            .source
+            .iter()
+            .filter_map(|source| if let SourceFormat::Form(form) = source { form.get_ref().weight } else { None });
+        let weight_decimals = weights.map(|weight| weight.decimals).max();
+        Ok(Self { stored: Some(toml.clone()), toml, weight_decimals, ..Self::new(draft, files, count, request) })
+    }
+
+    pub(crate) fn new(
+        draft: Draft,
+        files: Vec<(InputPath, String)>,
+        count: Result<Loaded, Error>,
+        request: &Request,
+    ) -> Self {
         Self {
-            toml,
+            toml: draft.to_toml(),
+            draft,
             files,
-            open: Vec::new(),
             names_voters: count.as_ref().is_ok_and(|loaded| loaded.secrecy.names_voters),
             count,
             reading: Reading::default(),
             has_explicit_papers: None,
             lacks_second_date: false,
-            is_stored: false,
+            stored: None,
             adds_votes: false,
             weight_decimals: None,
-            cache: Cache::default(),
+            passes: Arc::clone(&request.passes),
             store: Store::default(),
             piped: None,
         }
+    }
+
+    /// Returns `true` if the election was loaded from its folder, so that its files are already in place.
+    pub(crate) fn is_stored(&self) -> bool {
+        self.stored.is_some()
+    }
+
+    /// Writes the changes of the draft into the text. Returns `true` if there were any.
+    pub(crate) fn write_text(&mut self) -> Result<bool, Error> {
+        let text = match &self.stored {
+            Some(stored) => self.draft.format.merged_into(stored)?,
+            None => self.draft.to_toml(),
+        };
+        Ok(std::mem::replace(&mut self.toml, text) != self.toml)
     }
 
     /// Returns `true` if the input is ballots or the responses to a form.
@@ -90,20 +119,15 @@ impl Plan {
 
     /// Returns `true` if the input is tables of totals that are not yet in an election folder.
     pub fn has_new_totals(&self) -> bool {
-        !self.is_stored && !self.has_ballots()
+        !self.is_stored() && !self.has_ballots()
     }
 
     /// Returns the assumptions of a newly drafted election, without full stops.
     pub fn assumptions(&self, language: Language) -> Vec<String> {
-        let Some(mut text) = ElectionText::parse(&self.toml).ok().filter(|_| !self.is_stored) else {
-            return Vec::new();
+        let line = |assumption: &AssumptionFormat| {
+            visible(assumption.text.get_ref().0.get(language).trim_end_matches('.')).into_owned()
         };
-        let line = |table: &Table| {
-            let text = table.get("text")?;
-            let line = text.as_str().or_else(|| text.get(language.code())?.as_str())?;
-            Some(visible(line.trim_end_matches('.')).into_owned())
-        };
-        text.tables("assumption").iter().filter_map(line).collect()
+        if self.is_stored() { Vec::new() } else { self.draft.format.assumption.iter().map(line).collect() }
     }
 
     /// Moves the count out for display. For tables, its sources are rewritten to the paths that the user gave, since no
@@ -131,9 +155,10 @@ impl Plan {
         std::mem::replace(&mut self.count, Err(Error::internal("the count was taken already")))
     }
 
-    /// Counts the files using `toml` as their `election.toml`.
-    pub(crate) fn count_with(&self, toml: &str, request: &Request) -> Result<Loaded, Error> {
-        self.cache.load(toml, &self.files, &request.options, request.digests)
+    /// Counts the files by the text, or by the draft while it has open settings.
+    pub(crate) fn recount(&self, request: &Request) -> Result<Loaded, Error> {
+        let placeholders = (!self.draft.open.is_empty()).then(|| self.draft.counted_toml());
+        self.passes.load(placeholders.as_ref().unwrap_or(&self.toml), &self.files, &request.options)
     }
 
     /// Returns all files of the election folder, with `election.toml` last.
@@ -156,14 +181,17 @@ impl Plan {
         self.reading.notes.push(note);
     }
 
-    /// Renames a file of the election folder, in both the text and the list of files.
-    pub(crate) fn rename(&mut self, name: &str, to: &str) {
-        if let Ok(mut text) = ElectionText::parse(&self.toml) {
-            text.rename_files(|file| (file == name).then(|| to.to_owned()));
-            self.toml = text.to_string();
-        }
-        for (_, file) in self.files.iter_mut().filter(|(_, file)| file == name) {
-            to.clone_into(file);
+    /// Gives the files of the election folder the names that `rename` returns, in the draft and in the list of files.
+    pub(crate) fn rename_files(&mut self, rename: impl Fn(&str) -> Option<String>) {
+        let ElectionFormat { source, register, corrections, .. } = &mut self.draft.format;
+        let named = source.iter_mut().flat_map(|source| source.keys().files);
+        let named = named
+            .chain(register.iter_mut().map(|own| &mut own.file))
+            .chain(corrections.iter_mut().map(|own| &mut own.file));
+        for name in named.map(toml::Spanned::get_mut).chain(self.files.iter_mut().map(|(_, name)| name)) {
+            if let Some(new) = rename(name) {
+                *name = new;
+            }
         }
     }
 }

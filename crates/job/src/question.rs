@@ -1,8 +1,7 @@
 //! Questions that only the user can answer, and the options that answer them.
 
 use saylau_i18n::message::{Message, msg};
-use saylau_ingest::checks::Check;
-use saylau_ingest::import;
+use saylau_ingest::{Check, import};
 use saylau_tally::text::Language;
 
 /// A question that neither the input files nor the law can resolve, so the user must answer it.

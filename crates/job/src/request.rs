@@ -1,13 +1,13 @@
 //! The user's inputs and options, in the form that the importer and the amendments use.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use jiff::civil::Date;
 use saylau_i18n::message::{Message, msg};
-use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, Argument, DraftChoices, ImportError, Question, ReadOptions, joined, words};
-use saylau_ingest::{Digests, Options};
-use saylau_manifest::manifest::{CommissionFormat, LawFormat, unspanned};
+use saylau_ingest::{Check, Options};
+use saylau_manifest::manifest::CommissionFormat;
 use saylau_sources::input::InputPath;
 use saylau_tally::annulment::Area;
 use saylau_tally::election::Role;
@@ -39,7 +39,7 @@ pub(crate) struct Request<'a> {
     pub quorum: Option<Threshold>,
     pub options: Options<'a>,
     pub purpose: Purpose,
-    pub digests: Digests,
+    pub passes: Arc<saylau_ingest::Files>,
 }
 
 /// The purpose of a plan.
@@ -97,7 +97,9 @@ pub(crate) struct Decisions {
     pub accepted: Vec<String>,
     /// Whether late files replace the protocols of stations that are already counted.
     pub replace: bool,
-    /// The reason for accepting the findings.
+    /// The files of a stored election that are no longer counted.
+    pub removed: Vec<String>,
+    /// The reason for the decisions.
     pub reason: Option<String>,
     pub day: Option<Date>,
     pub author: Option<String>,
@@ -139,7 +141,10 @@ pub(crate) struct Hierarchy {
 impl Decisions {
     /// Returns `true` if a decision changes the figures that are counted.
     pub(crate) fn changes_figures(&self) -> bool {
-        self.corrections.is_some() || !self.annulled.is_empty() || !self.repeat_voting.is_empty()
+        self.corrections.is_some()
+            || !self.removed.is_empty()
+            || !self.annulled.is_empty()
+            || !self.repeat_voting.is_empty()
     }
 }
 
@@ -166,14 +171,6 @@ impl Controls {
 
     pub(crate) fn is_empty(&self) -> bool {
         *self == Self::default()
-    }
-}
-
-/// Returns the table `[law]` for `--law` and `--quorum`.
-pub(crate) fn law_format(edition: Option<&Edition>, quorum: Option<Threshold>) -> LawFormat {
-    LawFormat {
-        edition: edition.map(|edition| unspanned(edition.name().to_owned())),
-        quorum: quorum.map(|quorum| unspanned(quorum.into())),
     }
 }
 

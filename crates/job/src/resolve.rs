@@ -1,19 +1,21 @@
 //! Resolves an election's inputs and plans how to read and count them.
 
+use std::sync::Arc;
+
 use saylau_i18n::message::msg;
 use saylau_ingest::import::{self, ByProfile, DraftChoices, ImportError, Profile, ReadOptions};
 use saylau_ingest::{Digests, Loaded, Options};
 use saylau_manifest::manifest::CommissionFormat;
 use saylau_sources::input::{InputPath, Store};
 
-use crate::import::{inspect_files, plan_files, plan_folder};
-use crate::input::InputKind;
+use crate::import::{OpenFolder, inspect_files, plan_files};
+use crate::input::{self, InputKind};
 use crate::paths::is_election_folder;
 use crate::request::{Controls, Decisions, Details, Hierarchy, Purpose, Request, Voters};
 use crate::settings::Settings;
 use crate::signed_results::{is_result, results_in};
 use crate::succession::Succession;
-use crate::{Election, Error, Members, Plan, inline_candidates, input, validate};
+use crate::{Election, Error, Members, Plan, inline_candidates, validate};
 
 /// An [`Election`] whose inputs have been resolved to paths in a store.
 pub(crate) struct ResolvedElection<'e> {
@@ -164,7 +166,10 @@ impl ResolvedElection<'_> {
         if self.files.is_empty() {
             return Err(msg!("election-has-no-votes").into());
         }
-        self.plan_with(purpose, digests, plan_files).map_err(Error::hide_draft_location)
+        let request = self.request(purpose, digests)?;
+        validate::check_ranked_options(&request.choices)?;
+        validate::reject_unused_options(&request.choices, self.settings.edition)?;
+        self.finish(plan_files(&request)).map_err(Error::hide_draft_location)
     }
 
     /// Updates the plan to refer to the earlier results in `succession`, and returns the new count.
@@ -173,9 +178,19 @@ impl ResolvedElection<'_> {
         Ok(plan.link_to_earlier(succession.replaces.as_deref(), &succession.earlier, &request)?)
     }
 
+    /// Counts the election in `folder` as it is. Returns it with the request that has made the passes over its files.
+    pub(crate) fn open_folder<'f>(&self, folder: &'f InputPath) -> Result<(OpenFolder<'f>, Request<'_>), Error> {
+        let request = self.request(Purpose::Result, Digests::Compute)?;
+        Ok((OpenFolder::new(folder, &request), request))
+    }
+
     /// Applies the inputs and options to the election in `folder`, and counts it.
-    pub(crate) fn plan_amendment(&self, folder: &InputPath) -> Result<Plan, Error> {
-        let plan = self.plan_with(Purpose::Result, Digests::Compute, |request| plan_folder(folder, request))?;
+    pub(crate) fn plan_amendment(
+        &self,
+        folder: &InputPath,
+        (opened, request): (OpenFolder, Request),
+    ) -> Result<Plan, Error> {
+        let plan = self.finish(opened.amend(&request))?;
         plan.count.iter().try_for_each(|loaded| self.reject_uncounted_votes(folder, loaded))?;
         Ok(plan)
     }
@@ -198,23 +213,17 @@ impl ResolvedElection<'_> {
             quorum: settings.quorum,
             options: self.options(),
             purpose,
-            digests,
+            passes: Arc::new(saylau_ingest::Files::new(digests)),
         })
     }
 
-    fn plan_with(
-        &self,
-        purpose: Purpose,
-        digests: Digests,
-        build: impl FnOnce(&Request) -> Result<Plan, ImportError>,
-    ) -> Result<Plan, Error> {
-        let request = self.request(purpose, digests)?;
-        validate::check_ranked_options(&request.choices)?;
-        validate::reject_unused_options(&request.choices, self.settings.edition)?;
-        match build(&request) {
-            Ok(plan) => {
-                let count = plan.count.map_err(|error| self.attribute_error(error));
-                Ok(Plan { count, store: self.store.clone(), ..plan })
+    /// Attributes the errors of a plan to the inputs.
+    fn finish(&self, plan: Result<Plan, ImportError>) -> Result<Plan, Error> {
+        match plan {
+            Ok(mut plan) => {
+                (plan.count, plan.store) =
+                    (plan.count.map_err(|error| self.attribute_error(error)), self.store.clone());
+                Ok(plan)
             }
             Err(ImportError::File(error)) => Err(self.attribute_error(*error).into()),
             Err(error) => Err(error.into()),
@@ -235,7 +244,7 @@ impl Election {
         let resolved = self.resolve()?;
         let is_stored = purpose != Purpose::Draft && resolved.files.iter().any(is_election_folder);
         match is_stored.then(|| resolved.election_folder()).transpose()?.flatten() {
-            Some(folder) => resolved.plan_amendment(folder),
+            Some(folder) => resolved.plan_amendment(folder, resolved.open_folder(folder)?),
             None => resolved.plan(purpose, digests),
         }
     }

@@ -5,7 +5,8 @@ use std::str::FromStr;
 use jiff::civil::Date;
 use saylau_i18n::message::{Message, msg};
 use saylau_i18n::shell::shell_word;
-use saylau_ingest::import::{DraftChoices, ReadOptions, invalid_value, parse_flag, words};
+use saylau_ingest::import::words;
+use saylau_ingest::import::{DraftChoices, ReadOptions, invalid_value, parse_flag};
 use saylau_manifest::threshold;
 use saylau_sources::ballots::Scanner;
 use saylau_sources::values;
@@ -173,6 +174,7 @@ impl Settings {
             "reason" => decisions.reason = Some(value.non_empty()?),
             "decided-on" => decisions.day = Some(value.parse_day()?),
             "decided-by" => decisions.author = Some(value.non_empty()?),
+            "remove" => decisions.removed.push(value.non_empty()?),
             "replace" => decisions.replace = value.parse_bool()?,
             "corrections" => named_files.push((InputKind::Corrections, owned)),
             "annul" => {

@@ -5,9 +5,8 @@ use std::collections::BTreeSet;
 use jiff::civil::Date;
 use saylau_ingest::import::{DraftChoices, words};
 use saylau_manifest::manifest::{
-    Cells, ColumnName, CommissionFormat, ConstituencyFormat, ContestFormat, CorrectionsFormat, DelimiterFormat,
-    ElectionFormat, ForContests, Name, OptionFormat, RegisterColumnsFormat, RegisterFormat, RuleFormat, SourceFormat,
-    Wide, unspanned,
+    ColumnName, CommissionFormat, ConstituencyFormat, ContestFormat, CorrectionsFormat, ElectionFormat, ForContests,
+    LawFormat, Name, OptionFormat, RegisterColumnsFormat, RegisterFormat, RuleFormat, SourceFormat, Wide, unspanned,
 };
 use saylau_tally::commission::Role;
 use saylau_tally::count::Account;
@@ -16,7 +15,6 @@ use saylau_tally::text::{Id, Text, is_formula};
 use saylau_tally::{Kind, Rule};
 
 use crate::election_folder::TOML;
-use crate::request::law_format;
 use crate::side_tables::members::{Member, Members};
 use crate::{Election, Error};
 
@@ -105,7 +103,7 @@ const PROTOCOL_ACCOUNTS: [Account; 6] =
 
 impl ElectionSetup {
     /// Returns the names and contents of the files of the election folder: `election.toml`, the register, the
-    /// corrections and a table of protocols for each contest, all without results. `saylau_ingest::load` checks that
+    /// corrections and a table of protocols for each contest, all without results. `saylau_ingest::count` checks that
     /// they are consistent.
     pub fn files(&self, signatories: &Signatories) -> Vec<(String, String)> {
         self.files_with(&self.manifest(signatories))
@@ -132,7 +130,7 @@ impl ElectionSetup {
     fn manifest(&self, signatories: &Signatories) -> ElectionFormat {
         let (id, part) = (format!("{} {}", self.title, self.date), &signatories.part);
         ElectionFormat {
-            revision: Some(unspanned(2)),
+            revision: Some(unspanned(saylau_manifest::ElectionFlags::LATEST)),
             part: (!part.is_empty()).then(|| unspanned(Name(Text::same(part)))),
             corrections: Some(CorrectionsFormat {
                 file: unspanned(CORRECTIONS.to_owned()),
@@ -159,19 +157,10 @@ impl ElectionSetup {
             columns.map(|(_, column)| ForContests::All(column)).next()
         };
         let station = [column("station").into_inner()].into_iter().collect();
-        RegisterFormat {
-            file: unspanned(REGISTER.to_owned()),
-            encoding: None,
-            member: None,
-            sheet: None,
-            delimiter: DelimiterFormat::Comma,
-            skip_rows: None,
-            header_rows: None,
-            skip: Vec::new(),
-            numbers: None,
-            cells: Cells::default(),
-            columns: RegisterColumnsFormat { station, region: None, constituency, on_list: Some(column("voters")) },
-        }
+        RegisterFormat::new(
+            REGISTER.to_owned(),
+            RegisterColumnsFormat { station, region: None, constituency, on_list: Some(column("voters")) },
+        )
     }
 
     fn has_lists(&self) -> bool {
@@ -291,7 +280,7 @@ impl Election {
         let (resolved, settings) = (self.resolve()?, &self.settings);
         let part = settings.hierarchy.part.clone().unwrap_or_default();
         let mut manifest = setup.manifest(&Signatories { part, ..Signatories::default() });
-        manifest.law = law_format(settings.edition, settings.quorum);
+        manifest.law = LawFormat::new(settings.edition, settings.quorum);
         manifest.commission = resolved.commission()?.map(unspanned);
         for rule in manifest.contest.iter_mut().filter_map(|contest| contest.get_mut().rule.as_mut()) {
             *rule = unspanned(rule_format(&settings.choices));

@@ -1,7 +1,7 @@
 //! Finds and reads result folders among the input paths.
 
 use saylau_i18n::message::{Message, ToMessage, msg};
-use saylau_ingest::import::files::{expand, is_clutter};
+use saylau_ingest::import::paths::{expand, is_clutter};
 use saylau_record::reading;
 use saylau_record::record::Record;
 use saylau_sources::input::InputPath;

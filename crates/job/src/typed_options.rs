@@ -105,6 +105,11 @@ impl Election {
         self.option("replace", true).option("reason", reason).option("decided-by", author).option("decided-on", date)
     }
 
+    /// Takes a file of votes out of a [stored](Self::stored) election. The result names the file and the reason.
+    pub fn remove_file(self, name: &str, reason: &str) -> Self {
+        self.option("remove", name).option("reason", reason)
+    }
+
     /// Enables or disables strict mode, which forbids guessing. In strict mode, every column must have a documented
     /// header and the ballot paper must be set.
     pub fn strict(mut self, is_strict: bool) -> Self {

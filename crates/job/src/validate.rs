@@ -4,7 +4,7 @@
 use saylau_i18n::Words;
 use saylau_i18n::message::{Message, msg};
 use saylau_ingest::Loaded;
-use saylau_ingest::import::{DraftChoices, Open};
+use saylau_ingest::import::{DraftChoices, Open, ReadOptions};
 use saylau_manifest::manifest::MethodName;
 use saylau_tally::law::Edition;
 use saylau_tally::mapping::Meaning;
@@ -24,7 +24,9 @@ pub(crate) fn check_option_combinations(resolved: &ResolvedElection) -> Result<(
     let ResolvedElection { settings, details, decisions, .. } = resolved;
     let has_second_round = !details.second_round.is_empty() || details.second_date.is_some();
     let (annuls, repeats) = (!decisions.annulled.is_empty(), !decisions.repeat_voting.is_empty());
+    let removes = !decisions.removed.is_empty();
     let has_decisions = annuls
+        || removes
         || decisions.replace
         || [&decisions.lots, &decisions.rulings, &decisions.accepted].iter().any(|names| !names.is_empty());
     let is_attributed = decisions.reason.is_some() && decisions.author.is_some() && decisions.day.is_some();
@@ -36,13 +38,22 @@ pub(crate) fn check_option_combinations(resolved: &ResolvedElection) -> Result<(
         ("--repeat-date", "--repeat-voting", !repeats && decisions.repeat_date.is_some()),
         ("--accept", "--reason", !decisions.accepted.is_empty() && decisions.reason.is_none()),
         ("--replace", "--reason, --decided-by, --decided-on", decisions.replace && !is_attributed),
+        ("--remove", "--reason", removes && decisions.reason.is_none()),
         (
             "--reason",
-            "--accept, --annul, --replace",
-            decisions.accepted.is_empty() && !annuls && !decisions.replace && decisions.reason.is_some(),
+            "--accept, --annul, --replace, --remove",
+            decisions.accepted.is_empty() && !annuls && !removes && !decisions.replace && decisions.reason.is_some(),
         ),
-        ("--decided-on", "--lot, --ruling, --accept, --annul, --replace", decisions.day.is_some() && !has_decisions),
-        ("--decided-by", "--lot, --ruling, --accept, --annul, --replace", decisions.author.is_some() && !has_decisions),
+        (
+            "--decided-on",
+            "--lot, --ruling, --accept, --annul, --replace, --remove",
+            decisions.day.is_some() && !has_decisions,
+        ),
+        (
+            "--decided-by",
+            "--lot, --ruling, --accept, --annul, --replace, --remove",
+            decisions.author.is_some() && !has_decisions,
+        ),
         ("--by-election", "--completes", resolved.hierarchy.is_by_election && resolved.hierarchy.completes.is_none()),
         ("--commission-name", "--commission", settings.commission_name.is_some() && resolved.members.is_none()),
     ];
@@ -72,7 +83,9 @@ pub(crate) fn check_option_combinations(resolved: &ResolvedElection) -> Result<(
 pub(crate) fn can_amend_folder(
     ResolvedElection { settings, details, files, hierarchy, decisions, .. }: &ResolvedElection,
 ) -> bool {
-    let has_read_options = settings.has_file_options() || details.second_date.is_some() || settings.profile.is_some();
+    let reading = ReadOptions { is_strict: false, confirmed: Vec::new(), ..settings.reading.clone() };
+    let has_read_options =
+        reading != ReadOptions::default() || details.second_date.is_some() || settings.profile.is_some();
     files.iter().filter(|path| is_election_folder(path)).count() == 1
         && hierarchy.lower_commissions.is_empty()
         && settings.choices == DraftChoices::default()
@@ -191,13 +204,13 @@ pub fn require_second_date(plan: &Plan) -> Result<(), Error> {
 ///
 /// Returns an error that lists the missing values.
 pub fn require_complete(plan: &Plan) -> Result<(), Error> {
-    if plan.open == [Open::Seats] {
+    if plan.draft.open == [Open::Seats] {
         return Err(msg!("seats-missing").into());
     }
-    if !plan.open.is_empty() {
+    if !plan.draft.open.is_empty() {
         let open = Message::in_each_language(|language| {
             let words = Words::new(language);
-            let open = plan.open.iter().map(|open| words.message(&format!("init-open-{}", open.name())));
+            let open = plan.draft.open.iter().map(|open| words.message(&format!("init-open-{}", open.name())));
             open.collect::<Vec<_>>().join("; ")
         });
         return Err(msg!("outcome-needs-facts", open).into());

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 
 use saylau_i18n::message::msg;
+use saylau_sources::error::Error;
 use saylau_tally::election::{Contest, Election};
 use saylau_tally::finding::Acceptance;
 use saylau_tally::outcome::{DecisionKind, QuestionKind, RecordedDecision};
@@ -12,7 +13,6 @@ use toml::Spanned;
 
 use super::format::{AcceptanceFormat, DecisionFormat};
 use super::{Constituencies, ContestSettings, ElectionFile};
-use saylau_sources::error::Error;
 
 /// Validates the decisions against the election.
 pub(super) fn decisions(

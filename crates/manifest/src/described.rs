@@ -204,6 +204,7 @@ pub struct StationColumns {
 
 /// Describes where the figures are in a table.
 #[derive(Default)]
+#[expect(clippy::struct_excessive_bools, reason = "independent keys")]
 pub struct Description {
     /// The `layout` that this description was converted from, if any.
     pub layout: Option<mapping::Layout>,
@@ -244,6 +245,8 @@ pub struct Description {
     pub empty: Vec<String>,
     /// Whether a missing figure counts as zero votes.
     pub empty_is_zero: bool,
+    /// Whether it is reported all the same if votes may be missing.
+    pub checks_gaps: bool,
     /// Whether the blank ballots must be added to the invalid ones, which include them in a protocol.
     pub invalid_excludes_blank: bool,
     /// Maps alternative spellings to choices and accounts.
@@ -307,7 +310,8 @@ pub(super) fn read(context: &SourceContext, format: Spanned<DescribedFormat>) ->
         merged: many(columns.merged),
         empty: format.empty.map_or_default(|texts| texts.0.into_iter().map(Spanned::into_inner).collect()),
         invalid_excludes_blank: format.invalid_excludes_blank,
-        empty_is_zero: format.empty_votes == Some(EmptyVotes::Zero),
+        empty_is_zero: matches!(format.empty_votes, Some(EmptyVotes::Zero | EmptyVotes::Ask)),
+        checks_gaps: format.empty_votes == Some(EmptyVotes::Ask),
         figures: format.figures.into_iter().map(|(name, columns)| (name, columns.0)).collect(),
         choices,
         ..Description::default()

@@ -69,7 +69,7 @@ pub struct ExtraSettings {
 }
 
 /// An `[[expect]]` table: the expected totals of a place.
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ControlFigures {
     pub contest: OneOrMany<String>,
@@ -104,7 +104,7 @@ pub struct LawFormat {
     pub quorum: Option<Spanned<ThresholdFormat>>,
 }
 
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct ReadingFormat {
     pub columns: Columns,
@@ -122,9 +122,10 @@ pub struct ReadingFormat {
     pub runoff: bool,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Columns {
+    #[default]
     Stated,
     Guessed,
 }

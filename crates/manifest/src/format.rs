@@ -138,13 +138,13 @@ fn skip_tables<'de, D: Deserializer<'de>>(list: D) -> Result<Vec<SourceFormat>, 
     Vec::<IgnoredAny>::deserialize(list).map(|_| Vec::new())
 }
 
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct AssumptionFormat {
     pub text: Spanned<Name>,
 }
 
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct WarningFormat {
     pub check: Option<Id>,
@@ -328,7 +328,7 @@ pub enum AsFound {
     AsFound,
 }
 
-#[derive(Clone, Debug, Serialize, Deserialize)]
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct DroppedOutFormat {
     pub constituency: Spanned<String>,
@@ -501,6 +501,26 @@ pub struct RegisterFormat {
     pub columns: RegisterColumnsFormat,
 }
 
+impl RegisterFormat {
+    /// Creates the register for a plain CSV file.
+    pub fn new(file: String, columns: RegisterColumnsFormat) -> Self {
+        let (encoding, member, sheet, delimiter, skip_rows, header_rows, skip, numbers, cells) = Default::default();
+        Self {
+            file: unspanned(file),
+            encoding,
+            member,
+            sheet,
+            delimiter,
+            skip_rows,
+            header_rows,
+            skip,
+            numbers,
+            cells,
+            columns,
+        }
+    }
+}
+
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct RegisterColumnsFormat {
@@ -580,6 +600,9 @@ pub enum Purpose {
     Check,
     /// Its figures come from a repeat vote, and replace the annulled ones.
     Repeat,
+    /// Its rankings replace those that earlier sources have for the same stations. The files of one folder are one
+    /// recount.
+    Recount,
 }
 
 /// Which preferences of ranked ballots are counted.
@@ -660,6 +683,8 @@ pub struct AcceptanceFormat {
 pub enum EmptyVotes {
     Error,
     Zero,
+    /// It is zero, unless votes may be missing. `certify` then asks.
+    Ask,
 }
 
 /// An `[[original]]` table: a file whose figures were copied into a source.

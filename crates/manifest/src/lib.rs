@@ -26,12 +26,14 @@ mod earlier;
 mod extra;
 #[expect(missing_docs, reason = "the reference of `election.toml` documents the keys")]
 mod format;
+mod from_election;
 #[expect(missing_docs, reason = "the reference of `election.toml` documents the keys")]
 mod layouts;
 mod levels;
 mod list_settings;
 mod lists;
 pub mod manifest;
+mod merge;
 mod parties;
 mod profile;
 mod ranked;
@@ -39,6 +41,7 @@ mod result_source;
 mod revision;
 mod row_rules;
 mod rule;
+mod source_keys;
 mod sources;
 pub mod threshold;
 mod unstated;
@@ -219,7 +222,21 @@ impl ElectionFile {
     }
 
     /// Parses the keys without validating their values.
-    fn format(&self) -> Result<format::ElectionFormat, Error> {
+    /// Returns a text that changes with every setting on which the reading of ballots depends.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if a key is unknown or has the wrong type.
+    pub fn reading_settings(&self) -> Result<String, Error> {
+        Ok(self.format()?.without_acts().to_table().to_string())
+    }
+
+    /// Returns the keys as they are written.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if a key is unknown or has the wrong type.
+    pub fn format(&self) -> Result<format::ElectionFormat, Error> {
         let (format, source) = self.parse_apart("source", layouts::SourceFormat::from_table)?;
         Ok(format::ElectionFormat { source, ..format })
     }

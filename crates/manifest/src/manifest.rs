@@ -4,7 +4,9 @@
 
 use saylau_sources::error::Error;
 use serde::Serialize;
-use toml_edit::{DocumentMut, Item, Table, Value};
+use toml_edit::{DocumentMut, Item, Value};
+
+use crate::{ElectionFile, layouts};
 
 pub use saylau_sources::column_name::{ColumnName, FileCell};
 pub use saylau_sources::form::{Keep, Marker, Position, Question, ValueKind, Weight};
@@ -21,9 +23,9 @@ pub use crate::layouts::ballots::{
 pub use crate::layouts::form::{AnswerColumns, Answers};
 pub use crate::layouts::protocols::{Accounts, Long, LongColumns, Transposed, TransposedColumns, Wide, WideColumns};
 pub use crate::layouts::{Kind as SourceKind, Name as LayoutName, SourceFormat, Spellings};
+pub use crate::source_keys::SourceKeys;
 pub use crate::sources::ColumnsByOption;
-pub use crate::values::{ForContests, Name, OneOrMany, date, unspanned};
-use crate::{ElectionFile, layouts};
+pub use crate::values::{ForContests, Name, OneOrMany, date, day, unspanned};
 
 /// The nested keys whose tables get a header, such as `[source.columns]`. So do all top-level tables except names.
 /// Other tables are written inline.
@@ -75,12 +77,35 @@ impl ElectionFormat {
     ///
     /// Panics if a source is [`SourceFormat::KindMismatch`], which [`parse`](Self::parse) never returns.
     pub fn to_toml(&self) -> String {
+        let root = lay_out(self.to_table().into(), "").into_table().unwrap_or_default();
+        DocumentMut::from(root).to_string()
+    }
+
+    pub(crate) fn to_table(&self) -> toml_edit::InlineTable {
         let Ok(Value::InlineTable(root)) = inline_toml(self).parse() else {
             unreachable!("a struct is serialized as a table")
         };
-        let mut root = root.into_table();
-        lay_out(&mut root, "");
-        DocumentMut::from(root).to_string()
+        root
+    }
+
+    /// Removes the keys that only apply once the files are read.
+    pub(crate) fn without_acts(self) -> Self {
+        let Self { id, date, title, revision, region, mut contest, register, source, annulment, .. } = self;
+        for contest in contest.iter_mut().map(Spanned::get_mut) {
+            (contest.title, contest.entitled, contest.amends_constitution) = Default::default();
+            (contest.assumed, contest.dropped_out, contest.others) = Default::default();
+            contest.constituency.iter_mut().for_each(|own| (own.entitled, own.present) = (None, None));
+        }
+        Self {
+            revision,
+            date,
+            region,
+            contest,
+            register,
+            source,
+            annulment,
+            ..Self::new(id.into_inner(), jiff::civil::Date::ZERO, title.into_inner().0)
+        }
     }
 }
 
@@ -91,33 +116,40 @@ impl SourceFormat {
     }
 }
 
+impl Name {
+    /// Returns the name as a TOML value.
+    pub fn to_toml(&self) -> String {
+        inline_toml(self)
+    }
+}
+
 fn inline_toml(value: &impl Serialize) -> String {
     let mut inline = String::new();
     value.serialize(toml::ser::ValueSerializer::new(&mut inline)).expect("the model has only TOML values");
     inline
 }
 
-/// Converts the sections in the table at `path` to tables with headers, and breaks long arrays into lines.
-fn lay_out(table: &mut Table, path: &str) {
-    for (mut key, item) in table.iter_mut() {
-        let is_top_level = path.is_empty();
-        let path = if is_top_level { key.get().to_owned() } else { format!("{path}.{}", key.get()) };
-        if SECTIONS.contains(&path.as_str()) || (is_top_level && !matches!(key.get(), "title" | "part")) {
-            key.leaf_decor_mut().clear();
-            *item = match std::mem::take(item).into_table() {
-                Ok(table) => Item::Table(table),
-                Err(item) => item.into_array_of_tables().map_or_else(|item| item, Item::ArrayOfTables),
-            };
+pub(crate) fn key_path(table: &str, key: &str) -> String {
+    if table.is_empty() { key.to_owned() } else { format!("{table}.{key}") }
+}
+
+/// Converts the sections in the value at `path` to tables with headers, and breaks long arrays into lines.
+pub(crate) fn lay_out(mut value: Value, path: &str) -> Item {
+    let is_section = SECTIONS.contains(&path) || !(path.contains('.') || matches!(path, "title" | "part"));
+    value.decor_mut().clear();
+    match value {
+        Value::InlineTable(table) if is_section => Item::Table(
+            table.into_iter().map(|(key, value)| (key.clone(), lay_out(value, &key_path(path, &key)))).collect(),
+        ),
+        Value::Array(array) if is_section && array.get(0).is_some_and(Value::is_inline_table) => {
+            Item::ArrayOfTables(array.into_iter().filter_map(|table| lay_out(table, path).into_table().ok()).collect())
         }
-        match item {
-            Item::Table(table) => lay_out(table, &path),
-            Item::ArrayOfTables(tables) => tables.iter_mut().for_each(|table| lay_out(table, &path)),
-            Item::Value(Value::Array(array)) if array.to_string().chars().count() > LINE_WIDTH => {
-                array.iter_mut().for_each(|value| value.decor_mut().set_prefix("\n  "));
-                array.set_trailing_comma(true);
-                array.set_trailing("\n");
-            }
-            _ => {}
+        Value::Array(mut array) if array.to_string().chars().count() >= LINE_WIDTH => {
+            array.iter_mut().for_each(|value| value.decor_mut().set_prefix("\n  "));
+            array.set_trailing_comma(true);
+            array.set_trailing("\n");
+            Item::Value(array.into())
         }
+        value => Item::Value(value),
     }
 }

@@ -77,3 +77,12 @@ fn skip_rule(file: &ElectionFile, rule: Spanned<SkipFormat>) -> Result<SkipRule,
     }
     Ok(SkipRule { column, fits })
 }
+
+impl NumbersFormat {
+    /// Returns the key `numbers` for a format without shares, or `None` if numbers have only digits.
+    pub fn from_numbers(numbers: Numbers) -> Option<Spanned<Self>> {
+        let [thousands, decimal] = [numbers.thousands, numbers.decimal]
+            .map(|mark| mark.map(|mark| crate::values::unspanned(mark.to_string())));
+        (numbers != Numbers::default()).then(|| crate::values::unspanned(Self { thousands, decimal, share: false }))
+    }
+}

@@ -56,7 +56,7 @@ pub(crate) fn is_default<T: Default + PartialEq>(value: &T) -> bool {
 }
 
 /// A name: one string for all languages, or a table with one per language.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Name(pub Text);
 
 impl Serialize for Name {
@@ -101,8 +101,14 @@ impl<'de> Deserialize<'de> for Name {
 }
 
 /// A single value or a non-empty list, with the span of each value.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct OneOrMany<T>(pub Vec<Spanned<T>>);
+
+impl<T> Default for OneOrMany<T> {
+    fn default() -> Self {
+        Self(Vec::new())
+    }
+}
 
 impl<T> FromIterator<T> for OneOrMany<T> {
     fn from_iter<I: IntoIterator<Item = T>>(values: I) -> Self {
@@ -222,4 +228,9 @@ impl<'de, T: Deserialize<'de>> Deserialize<'de> for RawForContests<T> {
         }
         deserializer.deserialize_any(TableVisitor(PhantomData))
     }
+}
+
+/// Converts a TOML date to a date, if it is a valid one without a time.
+pub fn day(date: &Spanned<Datetime>) -> Option<jiff::civil::Date> {
+    date.get_ref().to_string().parse().ok()
 }

@@ -34,6 +34,7 @@ pub struct Bytes {
 }
 
 /// A file that has been read.
+#[derive(Clone)]
 pub struct ReadFile {
     /// The SHA-256 digest of its bytes.
     pub sha256: String,
@@ -333,6 +334,16 @@ pub fn cannot_read(name: &str, error: &io::Error) -> Error {
             Error::new(ErrorKind::NotAFile, name, msg!("not-a-file"))
         }
         _ => Error::new(ErrorKind::Unreadable, name, msg!("file-unreadable", error)),
+    }
+}
+
+impl ReadFile {
+    /// Describes a file that was read to its end and whose bytes are not kept.
+    pub fn streamed(
+        crate::opening::Digest { sha256, length }: crate::opening::Digest,
+        read_as: Option<ReadAs>,
+    ) -> Self {
+        Self { sha256, length, read_as, bytes: None }
     }
 }
 

@@ -87,6 +87,17 @@ pub enum CellMatcher {
 }
 
 impl CellMatcher {
+    /// Returns `true` if no cell with a digit matches.
+    pub fn is_word(&self) -> bool {
+        match self {
+            Self::Equals(texts) | Self::EqualsInOneLine(texts) => {
+                !texts.concat().contains(|letter: char| letter.is_ascii_digit())
+            }
+            Self::StartsWith(_) => false,
+            Self::Empty => true,
+        }
+    }
+
     /// Returns whether a cell matches.
     pub fn fits(&self, cell: &[u8]) -> bool {
         match self {

@@ -1,7 +1,8 @@
 //! Builds the JSON replies. Each text is sent in all languages, so that switching the language needs no recount.
 
 use saylau_i18n::message::Message;
-use saylau_ingest::import::{ColumnReading, ImportError, Role, RowReading, Shape, TableReading, joined};
+use saylau_ingest::import::Shape;
+use saylau_ingest::import::{ColumnReading, ImportError, Role, RowReading, TableReading, joined};
 use saylau_job::{Answer, BallotPaper, ElectionResult, Error, Finding, Question, Reading, Verification};
 use saylau_sources::error::Error as InputError;
 use saylau_tally::law::Edition;

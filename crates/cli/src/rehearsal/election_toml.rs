@@ -5,16 +5,10 @@
 use std::collections::BTreeMap;
 
 use saylau_manifest::manifest::{
-    Cells, Choice, ColumnName, ConstituencyFormat, ContestFormat, DecisionFormat, DelimiterFormat, DroppedOutFormat,
-    ElectionFormat, ForContests, Name, OneOrMany, OptionFormat, PartyFormat, Purpose, RegionFormat,
-    RegisterColumnsFormat, RegisterFormat, RuleFormat, SourceFormat, Spanned, Wide, date, unspanned,
+    Choice, ColumnName, ContestFormat, DroppedOutFormat, ElectionFormat, ForContests, LawFormat, Name, OneOrMany,
+    Purpose, RegionFormat, RegisterColumnsFormat, RegisterFormat, SourceFormat, Spanned, Wide, unspanned,
 };
-use saylau_tally::Kind;
-use saylau_tally::election::{
-    BallotOption, Constituency, Contest, ContestKind, DroppedOut, FilledBy, Party, Region, Round,
-};
-use saylau_tally::law::Edition;
-use saylau_tally::outcome::RecordedDecision;
+use saylau_tally::election::{Contest, ContestKind, DroppedOut, Region, Round};
 use saylau_tally::text::{Id, Text};
 
 use super::files::ContestFiles;
@@ -30,23 +24,23 @@ impl Generator<'_> {
         let election = self.base.election;
         let region =
             |Region { id, name }: &Region| RegionFormat { id: string(id), name: Some(text(name)), stations: None };
-        let party = |Party { id, name, color }: &Party| PartyFormat {
-            id: string(id),
-            name: Some(text(name)),
-            color: color.as_ref().map(string),
-        };
-        let has_kurultai = Edition::has_kurultai(election.date);
         let format = ElectionFormat {
             region: self.geography.regions.iter().map(region).collect(),
-            party: election.parties.iter().map(party).collect(),
-            contest: election.contests.iter().map(|contest| unspanned(contest_format(contest, has_kurultai))).collect(),
+            party: election.parties.iter().map(Into::into).collect(),
+            contest: election
+                .contests
+                .iter()
+                .map(|contest| unspanned(contest_format(contest, election.date)))
+                .collect(),
             register: Some(self.register_format()),
             source: self
                 .files
                 .iter()
                 .flat_map(|files| self.ballot_source(files).into_iter().chain([protocol_source(files)]))
                 .collect(),
-            decision: self.base.decisions.iter().map(decision_format).collect(),
+            decision: self.base.decisions.iter().map(Into::into).collect(),
+            revision: Some(unspanned(saylau_manifest::ElectionFlags::LATEST)),
+            law: LawFormat::new(election.named_edition(), election.quorum()),
             ..ElectionFormat::new(format!("{}-rehearsal", election.id), election.date, mark_as_test(&election.title))
         };
         format!("{HEADER}\n{}", format.to_toml())
@@ -56,24 +50,15 @@ impl Generator<'_> {
         let constituency =
             |files: &ContestFiles| Some((string(files.contest), column(files.constituency_column.as_ref()?)));
         let constituencies: BTreeMap<_, _> = self.files.iter().filter_map(constituency).collect();
-        RegisterFormat {
-            file: string(REGISTER),
-            encoding: None,
-            member: None,
-            sheet: None,
-            delimiter: DelimiterFormat::Comma,
-            skip_rows: None,
-            header_rows: None,
-            skip: Vec::new(),
-            numbers: None,
-            cells: Cells::default(),
-            columns: RegisterColumnsFormat {
+        RegisterFormat::new(
+            REGISTER.to_owned(),
+            RegisterColumnsFormat {
                 station: columns("station"),
                 region: Some(column("region")),
                 constituency: (!constituencies.is_empty()).then_some(ForContests::Each(constituencies)),
                 on_list: Some(column("on_list")),
             },
-        }
+        )
     }
 
     fn ballot_source(&self, files: &ContestFiles) -> Option<SourceFormat> {
@@ -115,48 +100,17 @@ fn mark_as_test(title: &Text) -> Text {
     }
 }
 
-fn contest_format(contest: &Contest, has_kurultai: bool) -> ContestFormat {
-    let mut format = ContestFormat::new(contest.id.to_string(), Kind::Custom);
-    format.title = Some(text(&contest.title));
-    format.kind = unspanned(match &contest.kind {
-        ContestKind::President => Kind::President,
-        ContestKind::MajilisList if has_kurultai => Kind::KurultaiList,
-        ContestKind::MajilisList => Kind::MajilisList,
-        ContestKind::MajilisConstituency => Kind::MajilisConstituency,
-        ContestKind::Senate => Kind::Senate,
-        ContestKind::Akim => Kind::Akim,
-        ContestKind::Recall => Kind::Recall,
-        ContestKind::Maslikhat { level, by } => {
-            format.level = level.map(unspanned);
-            match by {
-                None => Kind::Maslikhat,
-                Some(FilledBy::Lists) => Kind::MaslikhatList,
-                Some(FilledBy::Constituencies) => Kind::MaslikhatConstituency,
-                Some(FilledBy::ByElection) => Kind::MaslikhatByElection,
-            }
-        }
-        ContestKind::Referendum { amends_constitution, .. } => {
-            format.amends_constitution = amends_constitution.map(unspanned);
-            Kind::Referendum
-        }
-        // The command rejects ranked contests.
-        ContestKind::Custom(rule) => {
-            format.rule = RuleFormat::from_unranked(rule).map(unspanned);
-            Kind::Custom
-        }
-    });
-    if let Round::Second { follows, dropped_out } = &contest.round {
+fn contest_format(contest: &Contest, day: jiff::civil::Date) -> ContestFormat {
+    let mut format = ContestFormat { votes_each: None, round: None, ..ContestFormat::from_contest(contest, day) };
+    format.add_list_settings(&contest.lists);
+    format.write_options(contest);
+    if let Round::Second { dropped_out, .. } = &contest.round {
         let dropout = |out: &DroppedOut| DroppedOutFormat {
             constituency: string(&out.constituency),
             option: string(&out.option),
         };
-        (format.round, format.follows) = (Some(unspanned(2)), Some(string(follows)));
+        format.round = Some(unspanned(2));
         format.dropped_out = dropped_out.iter().map(dropout).collect();
-    }
-    if is_nationwide(contest) {
-        format.option = contest.constituencies[0].options.iter().map(option_format).collect();
-    } else {
-        format.constituency = contest.constituencies.iter().map(constituency_format).collect();
     }
     format
 }
@@ -168,42 +122,6 @@ pub(super) fn is_nationwide(contest: &Contest) -> bool {
             contest.kind,
             ContestKind::MajilisConstituency | ContestKind::Senate | ContestKind::Maslikhat { .. }
         )
-}
-
-fn constituency_format(constituency: &Constituency) -> ConstituencyFormat {
-    ConstituencyFormat {
-        id: string(&constituency.id),
-        name: Some(text(&constituency.name)),
-        region: constituency.region.as_ref().map(string),
-        seats: constituency.seats,
-        entitled: constituency.entitled,
-        present: None,
-        option: constituency.options.iter().map(option_format).collect(),
-    }
-}
-
-fn option_format(option: &BallotOption) -> OptionFormat {
-    OptionFormat {
-        id: string(&option.id),
-        name: Some(text(&option.name)),
-        role: option.role,
-        registered: option.registered,
-        candidates: option.candidates,
-        party: option.party.as_ref().map(string),
-    }
-}
-
-fn decision_format(decision: &RecordedDecision) -> DecisionFormat {
-    DecisionFormat {
-        contest: string(&decision.contest),
-        constituency: Some(string(&decision.constituency)),
-        question: unspanned(decision.question),
-        among: decision.among.iter().map(string).collect(),
-        chosen: decision.chosen.iter().map(string).collect(),
-        by: decision.by,
-        author: decision.author.as_ref().map(text),
-        date: decision.date.map(date),
-    }
 }
 
 fn string(value: &(impl ToString + ?Sized)) -> Spanned<String> {

@@ -3,11 +3,12 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use crate::rehearsal::{BallotSettings, BaseResult, Fault, Faults, GenerateError, Order, Settings, generate};
 use saylau_ingest::{Loaded, Options, load};
 use saylau_tally::count::ContestCount;
 use saylau_tally::law::{Edition, decide_election};
 use saylau_tally::outcome::Outcome;
+
+use crate::rehearsal::{BallotSettings, BaseResult, Fault, Faults, GenerateError, Order, Settings, generate};
 
 fn history() -> Vec<PathBuf> {
     let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../fixtures/history");

@@ -7,7 +7,7 @@ use std::process::Command;
 use saylau_i18n::message::{Message, msg};
 use saylau_i18n::tr;
 use saylau_i18n::wording::{self, Names};
-use saylau_ingest::load;
+use saylau_ingest::count;
 use saylau_job::{Election, Input, announced_commission};
 use saylau_record::certification::Certification;
 use saylau_record::signatures::{SignatureFiles, Signatures};

@@ -4,12 +4,12 @@ use std::fmt;
 use std::sync::Arc;
 
 use saylau_sources::input::InputPath;
-use saylau_tally::Verdict;
 use saylau_tally::finding::{Finding, Severity};
-use saylau_tally::law;
 use saylau_tally::text::Id;
+use saylau_tally::{Verdict, law};
 
-use crate::{Decided, Loaded};
+use crate::count::decided::Decided;
+use crate::count::loaded::Loaded;
 
 /// The validated count produced by an [`Import`](crate::Import).
 pub struct Count {

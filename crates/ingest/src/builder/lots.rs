@@ -5,11 +5,11 @@ use saylau_tally::law::{decide_election, open_questions};
 use saylau_tally::outcome::{DecisionKind, RecordedDecision};
 use saylau_tally::text::Id;
 
-use crate::Decided;
-use crate::import::paper::key;
+use crate::count::decided::Decided;
+use crate::dictionary::names::key;
 
-/// Returns the tables of `election.toml` that record the `lots`. Each tie takes as many as it has places.
-pub(super) fn to_toml(decided: &Decided, mut lots: &[String]) -> Result<String, Message> {
+/// Returns the decisions that record the `lots`. Each tie takes as many as it has places.
+pub(super) fn decisions(decided: &Decided, mut lots: &[String]) -> Result<Vec<RecordedDecision>, Message> {
     let (mut decisions, mut results) = (Vec::new(), decided.results().to_vec());
     while let Some(name) = lots.first() {
         let decision = open_questions(&results).find_map(|(contest, constituency, question)| {
@@ -33,6 +33,5 @@ pub(super) fn to_toml(decided: &Decided, mut lots: &[String]) -> Result<String, 
         results =
             decide_election(decided.election(), decided.sums(), &decisions, decided.edition()).map_err(|_| unused())?;
     }
-    let tables = std::collections::BTreeMap::from([("decision", decisions)]);
-    toml::to_string(&tables).map_err(|error| Message::same(error.to_string()))
+    Ok(decisions)
 }

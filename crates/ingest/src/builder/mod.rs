@@ -16,15 +16,16 @@ use saylau_tally::ListSettings;
 use saylau_tally::election::ContestKind;
 use saylau_tally::law::Edition;
 
+use crate::count::decided::Decided;
+use crate::count::files::{Digests, Files};
+use crate::import::{
+    Answer, Argument, DraftChoices, ImportError, Imported, Question, ReadOptions, Request, import_with, invalid_value,
+};
+use crate::questions::{Check, check_voters};
+
 pub use self::column::Column;
 pub use self::count::{Count, Outcome, Undecided};
 pub use self::file::CsvFile;
-use crate::Decided;
-use crate::checks::{Check, check_voters};
-use crate::grouped::Digests;
-use crate::import::{
-    Answer, Argument, DraftChoices, ImportError, Question, ReadOptions, Request, import_with, invalid_value,
-};
 
 /// A builder that describes an election and its files. No file is read until [`read`](Self::read) is called.
 ///
@@ -253,6 +254,7 @@ impl Import {
         let paths = |files: &[CsvFile]| files.iter().map(|file| file.0.clone()).collect::<Vec<InputPath>>();
         let (files, second_round, paper) = (paths(&self.files), paths(&self.runoff_files), self.paper());
         let others: Vec<String> = self.list_settings.other_names().map(str::to_owned).collect();
+        let passes = Files::new(self.digests);
         let request = Request {
             second_round: &second_round,
             second_date: self.runoff_date,
@@ -261,26 +263,25 @@ impl Import {
             edition: self.edition,
             rule: self.rule()?,
             has_local_seats: !self.seats.is_empty(),
-            digests: self.digests,
-            ..Request::new(&files, self.choices()?, &self.reading)
+            ..Request::new(&files, self.choices()?, &self.reading, &passes)
         };
-        let imported = import_with(&request, &|format| self.amend(format))?;
-        let loaded = imported.count.map_err(strip_location)?;
+        let Imported { mut draft, files, count, lacks_second_date, .. } =
+            import_with(&request, &|format| self.amend(format))?;
+        let loaded = count.map_err(strip_location)?;
         check_voters(&loaded)?;
-        if imported.lacks_second_date {
+        if lacks_second_date {
             let answer = Answer::new([Argument::placeholder("second-date", "DAY")], msg!("noun-runoff-date"));
             return Err(Question::new(Check::Rounds, "", msg!("ask-runoff-date"), [answer]).into());
         }
         let edition = loaded.edition().ok_or_else(|| msg!("no-edition-for-date", date = self.date))?;
         let decide = |loaded| Decided::new(loaded, edition).map_err(|error| Error::internal(error.to_string()));
-        let (mut toml, mut decided) = (imported.toml, decide(loaded)?);
+        let mut decided = decide(loaded)?;
         if !self.lots.is_empty() {
-            toml = format!("{toml}\n{}", lots::to_toml(&decided.0, &self.lots)?);
-            let loaded = imported.cache.load(&toml, &imported.files, &request.options, self.digests);
-            decided = decide(loaded.map_err(strip_location)?)?;
+            draft.format.decision = lots::decisions(&decided.0, &self.lots)?.iter().map(Into::into).collect();
+            decided = decide(passes.load(&draft.to_toml(), &files, &request.options).map_err(strip_location)?)?;
         }
         let (decided, law_error) = decided;
-        Ok(Count { decided: decided.into(), law_error, toml, files: imported.files })
+        Ok(Count { decided: decided.into(), law_error, toml: draft.to_toml(), files })
     }
 }
 

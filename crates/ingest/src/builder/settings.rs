@@ -9,7 +9,7 @@ use saylau_manifest::manifest::{
 use saylau_tally::{ContestKind, CustomRule, Kind, Rule, ThresholdIn};
 
 use super::Import;
-use crate::import::paper::key;
+use crate::dictionary::names::key;
 use crate::import::{Candidate, DraftChoices};
 
 fn unsupported() -> Message {
@@ -83,13 +83,8 @@ impl Import {
             if self.expected_ballots.is_some() && contest.follows.is_none() {
                 format.expect.push(unspanned(ControlFigures {
                     contest: OneOrMany(vec![contest.id.clone()]),
-                    contests: Vec::new(),
-                    region: None,
-                    constituency: None,
-                    station: None,
                     ballots: self.expected_ballots,
-                    invalid: None,
-                    stations: None,
+                    ..ControlFigures::default()
                 }));
             }
         }

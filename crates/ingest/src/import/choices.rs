@@ -76,7 +76,7 @@ impl DraftChoices {
     ///
     /// Returns an error unless `text` is a positive number or `any`.
     pub fn parse_votes_each(text: &str) -> Result<u64, Message> {
-        let number = if text == "any" { Some(Self::ANY_NUMBER) } else { super::cells::figure(text) };
+        let number = if text == "any" { Some(Self::ANY_NUMBER) } else { crate::dictionary::cells::figure(text) };
         number.filter(|number| *number > 0).ok_or_else(|| super::invalid_value("votes-each", text))
     }
 

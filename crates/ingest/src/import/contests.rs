@@ -1,21 +1,22 @@
 //! Sorts the rows of all tables into contests and rounds.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::sync::OnceLock;
 
 use rustc_hash::FxHashMap;
 use saylau_i18n::message::{Message, msg};
 use saylau_manifest::VersionOrder;
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
-
-use super::paper::{Meaning, Paper, is_mixed_case, kazakh_letters, key};
-use super::table::Table;
-use super::votes::Vote;
-use super::{Answer, Argument, ImportError, Request, Role, Shape, group_by, places, words};
-use crate::checks::{Asker, Check, listed};
-use crate::row_set::RowSet;
 use saylau_tally::{Kind, Rule};
+
+use super::paper::{Meaning, Paper};
+use super::votes::Vote;
+use super::{Answer, Argument, ImportError, Request, Role, group_by, places};
+use crate::count::row_set::RowSet;
+use crate::dictionary::names::{is_contender, is_mixed_case, kazakh_letters, key};
+use crate::dictionary::words;
+use crate::questions::{Asker, Check, listed};
+use crate::table::{Shape, Table};
 
 /// The value of `--confirm` for a table whose columns are party lists.
 const ARE_LISTS: &str = "lists-or-people=lists";
@@ -32,8 +33,6 @@ pub(crate) struct Part<'t> {
     /// The columns that select the rows, each with the cells that they have in it.
     pub selection: BTreeMap<usize, Vec<String>>,
     pub rows: RowSet,
-    /// Whether some station has no figure for a name on its ballot paper, once that is known.
-    pub has_gaps: OnceLock<bool>,
     /// The meaning and votes of each label that occurs, by the label's index.
     pub labels: BTreeMap<usize, (Meaning, u64)>,
     /// The column of the constituency, and the columns that together name the station.
@@ -91,11 +90,6 @@ impl Part<'_> {
         let row = self.rows.iter().find(|row| self.vote.entries(*row).any(|(own, _)| own == label));
         row.map_or_else(|| self.table.name(), |row| self.table.place(row))
     }
-}
-
-/// Returns `true` unless a name is one that any ballot paper may have, such as "against all".
-pub(crate) fn is_contender(name: &str) -> bool {
-    words::option_role(name) == OptionRole::Contender && !words::is(name, "others")
 }
 
 /// The ballot paper of one constituency.
@@ -157,13 +151,15 @@ pub(crate) fn is_runoff(cell: &str) -> Option<bool> {
 /// Finds the contests of `tables`, with their constituencies, ballot papers and stations.
 pub(crate) fn find<'t>(
     tables: &'t [Table],
+    votes: &'t [Vec<Vote>],
     request: &Request,
     paper: &Paper,
     asker: &mut Asker,
 ) -> Result<Vec<Contest<'t>>, ImportError> {
     let mut parts: Vec<Part> = tables
         .iter()
-        .flat_map(|table| table.votes.iter().map(move |vote| (table, vote)))
+        .zip(votes)
+        .flat_map(|(table, votes)| votes.iter().map(move |vote| (table, vote)))
         .flat_map(|(table, vote)| split(table, vote, paper, asker))
         .collect();
     if let Some(wanted) = &request.reading.contest {
@@ -251,7 +247,7 @@ fn split<'t>(table: &'t Table, vote: &'t Vote, paper: &Paper, asker: &mut Asker)
                     is_spoilt,
                     selection,
                     rows,
-                    has_gaps: OnceLock::new(),
+
                     labels,
                     constituency: None,
                     station,

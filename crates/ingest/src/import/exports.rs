@@ -3,34 +3,32 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::Read;
 
-use crate::cvr::describe::{FileContest, Survey, WRITE_IN, survey};
-use crate::cvr::sums::Place;
-use crate::cvr::{ExportInput, System, is_export, sets_of};
 use rayon::prelude::*;
 use saylau_i18n::message::{Message, msg};
 use saylau_manifest::manifest::{Assumption, ColumnName, Cvr, SourceFormat, WarningFormat, WithoutContest, unspanned};
 use saylau_sources::input::InputPath;
 use saylau_sources::opening::{Members, OpenSettings};
+use saylau_tally::Kind;
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
 use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use super::contests::{BallotPaper, Contest};
-use super::head::{Row, parse_rows};
 use super::manifest::{self, Draft, id};
-use super::paper::{Meaning, Paper, key};
+use super::paper::{Meaning, Paper};
 use super::papers::answers_for_name;
-use super::roles::resolve_in;
 use super::sources::{many, rules, skip_rules};
-use super::table::Table;
-
-use super::{
-    Answer, Argument, ColumnReading, Described, ImportError, Reading, Request, Role, RowFilter, Shape, TableReading,
-    files, tables, words,
-};
-use crate::checks::{Asker, Check, listed};
-use saylau_tally::Kind;
+use super::{Answer, Argument, ColumnReading, Described, ImportError, Reading, Request, Role, TableReading, tables};
+use crate::dictionary::names::key;
+use crate::dictionary::words;
+use crate::exports::describe::{FileContest, Survey, WRITE_IN, survey};
+use crate::exports::sums::Place;
+use crate::exports::{ExportInput, System, is_export, sets_of};
+use crate::questions::{Asker, Check, listed};
+use crate::table::filter::{RowFilter, resolve_in};
+use crate::table::head::{Row, parse_rows};
+use crate::table::{Shape, Table, paths};
 
 /// The headers of a ballot's number, the best first. A ballot that was scanned twice keeps only its imprinted one.
 const NUMBERS: &str =
@@ -85,7 +83,7 @@ struct Export {
 
 /// Drafts the election of an export; `None` if no file is one.
 pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportError> {
-    let (paper, mut asker) = (Paper::new(request), Asker::for_options(request));
+    let (paper, mut asker) = (Paper::new(request), request.asker());
     let mut exports = open(request, &mut asker)?;
     if exports.is_empty() {
         return Ok(None);
@@ -110,7 +108,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     let contests: Vec<Contest> = found.iter().map(contest).collect();
     asker.finish()?;
 
-    let mut draft = Draft::new(request, &contests, &files::file_name(&exports[0].files[0].0), false)?;
+    let mut draft = Draft::new(request, &contests, &paths::file_name(&exports[0].files[0].0), false)?;
     for (format, own) in draft.format.contest.iter_mut().map(toml::Spanned::get_mut).zip(&found) {
         let options = format.option.iter_mut().chain(format.constituency.iter_mut().flat_map(|own| &mut own.option));
         let name = |written: &String| paper.line(written).map_or_else(|| id(written), |line| id(&line.name));
@@ -170,7 +168,7 @@ fn open(request: &Request, asker: &mut Asker) -> Result<Vec<Export>, ImportError
         }
         let is_from_vendor = |survey: &Survey| !matches!(survey.described.system, System::List | System::Qualtrics);
         let Some(survey) = survey(None, inputs, &wanted, SAMPLE_BYTES, &grouped)?.filter(is_from_vendor) else {
-            let skipped = RowFilter::skip("file", &files::file_name(&first.path)).option();
+            let skipped = RowFilter::skip("file", &paths::file_name(&first.path)).option();
             let text = msg!("mixed-export-files", file = first.name.as_str());
             asker.ask(
                 Check::PartsOverlap,
@@ -190,7 +188,7 @@ fn open(request: &Request, asker: &mut Asker) -> Result<Vec<Export>, ImportError
         for path in set.iter().map(|at| &paths[*at]) {
             let folder =
                 if folders.len() > 1 { format!("files-{}", folders[&path.parent()]) } else { "files".to_owned() };
-            let name = files::free(&mut taken, (folders.len() > 1 || set.len() > 1).then_some(&folder), path);
+            let name = paths::free(&mut taken, (folders.len() > 1 || set.len() > 1).then_some(&folder), path);
             exports[index].files.push((path.clone(), name));
         }
         exports[index].sample.extend(parse_rows(&survey.described.members, b',').skip(1));
@@ -480,7 +478,7 @@ impl Export {
         let mut format = Cvr::new(self.files.iter().map(|(_, name)| name.clone()).collect());
         let (OpenSettings { encoding, member, sheet, .. }, survey) = (tables::wanted(request)?, &self.surveys[0]);
         let detected = survey.described.read.iter().find_map(|file| file.read_as.as_ref()?.encoding.as_deref());
-        format.encoding = encoding.or(detected.map(super::head::encoding).transpose()?);
+        format.encoding = encoding.or(detected.map(crate::table::head::encoding).transpose()?);
         (format.member, format.sheet, format.revision) =
             (member, sheet, Some(unspanned(saylau_manifest::SourceFlags::LATEST)));
         format.without_contest = request.reading.is_empty_invalid().then_some(WithoutContest::Blank);

@@ -7,19 +7,22 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use crate::cvr::describe::WRITE_IN;
 use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
 use saylau_sources::form::{Marker, Position, Question};
 
-use super::cells::{days, is_address};
-use super::head::{Row, parse_rows};
 use super::roles::has_marks;
-use super::rows::Column;
-use super::table::Table;
-use super::words::{self, is_answer};
+use super::votes::Vote;
 use super::{Answer, Request, Role, grids, headings, ranks};
-use crate::checks::{Asker, Check, columns};
+use crate::dictionary::cells::{days, is_address};
+use crate::dictionary::words::{self, is_answer};
+use crate::exports::describe::WRITE_IN;
+use crate::questions::{Asker, Check};
+use crate::table::Table;
+use crate::table::figures::is_descriptive;
+use crate::table::form::{Form, Platform, UNANSWERED};
+use crate::table::head::{Row, parse_rows};
+use crate::table::rows::Column;
 
 /// The Qualtrics statuses of responses that are not ballots, in label and value exports.
 const NOT_BALLOTS: [&str; 12] = [
@@ -36,43 +39,6 @@ const NOT_BALLOTS: [&str; 12] = [
     "12",
     "17",
 ];
-/// The Qualtrics code for a question that was seen but not answered.
-const UNANSWERED: &str = "-99";
-
-#[derive(Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Platform {
-    Google,
-    Microsoft,
-    Qualtrics,
-    SurveyMonkey,
-}
-
-/// The information in a platform's headers apart from the roles.
-pub(crate) struct Form {
-    pub platform: Platform,
-    /// For each question column, the choice that is replaced by a write-in from another column.
-    pub written_in: BTreeMap<usize, Marker>,
-}
-
-impl Form {
-    /// Returns the cells that the platform writes for no answer.
-    pub(crate) fn blank(&self) -> Vec<String> {
-        Vec::from_iter((self.platform == Platform::Qualtrics).then(|| UNANSWERED.to_owned()))
-    }
-
-    /// Returns `true` if a cell has a separator of ticked names that only the platform would write.
-    pub(crate) fn has_ticks(&self, cell: &str, separator: &str) -> bool {
-        match separator {
-            ";" => cell.ends_with(';'),
-            "," => self.platform == Platform::Qualtrics && cell.split(',').skip(1).any(|name| !name.starts_with(' ')),
-            _ => false,
-        }
-    }
-
-    pub(crate) fn is_written_in(&self, column: usize) -> bool {
-        self.written_in.values().any(|marker| marker.column.0 == column)
-    }
-}
 
 /// Returns the platform that wrote these first rows, and how many of them are the header.
 fn platform(rows: &[Row]) -> Option<(Platform, usize)> {
@@ -198,7 +164,7 @@ fn is_about_voter(table: &Table, column: usize) -> bool {
     let is_short = header.split(' ').count() < 4 && !header.ends_with('?');
     is_known
         || words::is(header, "name")
-        || (is_short && columns::is_descriptive(table, column) && !words::is(header, "office"))
+        || (is_short && is_descriptive(table, column) && !words::is(header, "office"))
         || table.mostly(column, |cell| is_address(cell) || (cell.contains(':') && !days(cell).is_empty()))
 }
 
@@ -306,8 +272,8 @@ pub(crate) fn with_written_in(table: &Table, question: &Question) -> Option<Colu
 }
 
 /// Asks about the commas between ticked names if one may belong to a name, as in `Ash, Rowan`.
-pub(crate) fn check(table: &Table, request: &Request, asker: &mut Asker) {
-    let questions = table.votes.iter().map(|vote| &vote.question);
+pub(crate) fn check(table: &Table, votes: &[Vote], request: &Request, asker: &mut Asker) {
+    let questions = votes.iter().map(|vote| &vote.question);
     for question in questions.filter(|question| question.separator.as_deref() == Some(",") && request.paper.is_empty())
     {
         let values = table.filled(question.columns[0].0);

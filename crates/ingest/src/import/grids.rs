@@ -5,12 +5,14 @@ use std::collections::BTreeSet;
 use saylau_sources::form::{Position, Question, ValueKind};
 use saylau_tally::sort::CompactSort;
 
-use super::cells::is_nothing;
 use super::headings::{self, Numbered};
 use super::paper::Paper;
-use super::table::Table;
 use super::votes::{self, Vote};
-use super::{Request, Role, group_by, ranks, words};
+use super::{Request, Role, group_by, ranks};
+use crate::dictionary::cells::is_nothing;
+use crate::dictionary::words;
+use crate::table::Table;
+use crate::table::form::Form;
 
 type Groups = Vec<(Option<String>, Vec<usize>)>;
 
@@ -128,7 +130,7 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Option<Ve
     questions.compact_sort_by_key(|question| question.columns[0]);
     let is_untitled = questions.len() == 1;
     let vote = |mut question: Question| {
-        question.blank.extend(table.form.iter().flat_map(super::forms::Form::blank));
+        question.blank.extend(table.form.iter().flat_map(Form::blank));
         let signs = || question.separator.iter().chain(&question.order);
         let whole = request.paper.iter().filter(|line| signs().any(|sign| line.name.contains(sign)));
         question.whole = whole.map(|line| line.name.clone()).collect();

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::words;
+use crate::dictionary::words;
 
 /// Splits `Question [Name]` into the question and the name.
 pub(crate) fn split(header: &str) -> Option<(&str, &str)> {

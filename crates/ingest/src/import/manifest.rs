@@ -5,23 +5,28 @@ use std::collections::{BTreeMap, BTreeSet};
 use jiff::civil::Date;
 use saylau_i18n::message::{Message, msg};
 use saylau_manifest::manifest::{
-    Assumption, AssumptionFormat, BallotPaper, Columns, ConstituencyFormat, ContestFormat, ElectionFormat, Name,
-    OptionFormat, PartyFormat, ReadingFormat, RuleFormat, Spanned, Zero, date, unspanned,
+    Assumption, AssumptionFormat, BallotPaper, Columns, ConstituencyFormat, ContestFormat, ElectionFormat, LawFormat,
+    Name, OptionFormat, PartyFormat, ReadingFormat, RuleFormat, Spanned, Zero, date, unspanned,
 };
 use saylau_manifest::threshold::format_share;
-use saylau_tally::Threshold;
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
 use saylau_tally::text::{Language, Text, visible};
-use saylau_tally::{Kind, Rule};
+use saylau_tally::{Kind, Rule, Threshold};
 
 use super::contests::{Contest, Part};
-use super::paper::{Meaning, key};
-use super::{DraftChoices, Open, Request, Role, Shape, words};
+use super::paper::Meaning;
+use super::request::Candidate;
+use super::{DraftChoices, Open, Request, Role};
+use crate::dictionary::names::key;
+use crate::dictionary::words;
+use crate::table::Shape;
 
 /// An `election.toml` that is being drafted.
-pub(crate) struct Draft {
+pub struct Draft {
+    /// The election, with a placeholder for each open setting.
     pub format: ElectionFormat,
+    /// The settings that the user must fill in before anything can be decided.
     pub open: Vec<Open>,
 }
 
@@ -39,12 +44,13 @@ fn text(message: &Message) -> Text {
     Text { kk, ru, en }
 }
 
-fn name(message: &Message) -> Spanned<Name> {
+/// Returns a message as a name in each language.
+pub fn name(message: &Message) -> Spanned<Name> {
     unspanned(Name(text(message)))
 }
 
 /// Returns a message as a sentence, with a capital and a full stop.
-pub(crate) fn sentence(message: &Message) -> Spanned<Name> {
+pub fn sentence(message: &Message) -> Spanned<Name> {
     name(&Message::in_each_language(|language| {
         let mut letters = message.get(language).trim_end_matches('.').chars();
         letters.next().into_iter().flat_map(char::to_uppercase).chain(letters).chain(['.']).collect()
@@ -69,8 +75,7 @@ impl Draft {
         );
         let mut draft = Self { format, open: Vec::from_iter(choices.date.is_none().then_some(Open::Date)) };
         draft.format.revision = Some(unspanned(saylau_manifest::ElectionFlags::LATEST));
-        draft.format.law.edition = request.edition.map(|edition| unspanned(edition.name().to_owned()));
-        draft.format.law.quorum = request.quorum.map(|quorum| unspanned(quorum.into()));
+        draft.format.law = LawFormat::new(request.edition, request.quorum);
         draft.format.reading.push(ReadingFormat {
             columns: if is_inferred { Columns::Guessed } else { Columns::Stated },
             ballot_paper: Some(if contests.iter().all(Contest::has_known_papers) {
@@ -78,10 +83,7 @@ impl Draft {
             } else {
                 BallotPaper::AsFound
             }),
-            headers: Vec::new(),
-            options: Vec::new(),
-            constituency: None,
-            runoff: false,
+            ..ReadingFormat::default()
         });
         for contest in contests {
             let format = draft.contest(contest, contests, request)?;
@@ -95,10 +97,10 @@ impl Draft {
     }
 
     /// Makes the result repeat an assumption, as a sentence.
-    pub(crate) fn assume(&mut self, assumption: &Message) {
-        let sentence = sentence(assumption);
-        if self.format.assumption.iter().all(|known| known.text.get_ref().0 != sentence.get_ref().0) {
-            self.format.assumption.push(AssumptionFormat { text: sentence });
+    pub fn assume(&mut self, assumption: &Message) {
+        let assumption = AssumptionFormat { text: sentence(assumption) };
+        if !self.format.assumption.contains(&assumption) {
+            self.format.assumption.push(assumption);
         }
     }
 
@@ -107,12 +109,12 @@ impl Draft {
     }
 
     /// Returns the text to count. A result has its digest, so unless a setting is open it is the one that is stored.
-    pub(crate) fn counted_toml(&self) -> String {
+    pub fn counted_toml(&self) -> String {
         if self.open.is_empty() { self.to_toml() } else { self.format.to_toml() }
     }
 
     /// Returns the text of `election.toml`, with the placeholders of open settings commented out.
-    pub(crate) fn to_toml(&self) -> String {
+    pub fn to_toml(&self) -> String {
         let line = |line: &str| match line {
             _ if line.starts_with("date = ") && self.open.contains(&Open::Date) => {
                 "# date = YYYY-MM-DD  # OPEN: the day of voting\n".to_owned()
@@ -183,8 +185,18 @@ impl Draft {
             format.rule = Some(unspanned(request.rule.clone().unwrap_or_else(|| self.rule(contest, all, choices))));
         }
         let parties = self.parties(contest);
+        let withdrawn: Vec<_> = request.paper.iter().filter(|line| line.has_withdrawn).collect();
         for paper in &contest.papers {
-            let options = options(&paper.names, &parties, request);
+            let mut options = options(&paper.names, &parties, request);
+            let is_here = |line: &&Candidate| {
+                !contest.is_runoff && line.constituency.as_ref().is_none_or(|own| key(own) == key(&paper.constituency))
+            };
+            for line in withdrawn.iter().copied().filter(is_here) {
+                options
+                    .iter_mut()
+                    .filter(|option| *option.id.get_ref() == id(&line.name))
+                    .for_each(|option| option.role = OptionRole::Withdrawn);
+            }
             if paper.constituency.is_empty() {
                 (format.option, format.entitled) = (options, paper.voters.map(unspanned));
             } else {
@@ -247,9 +259,11 @@ impl Draft {
     /// Lists the parties that a column gives the candidates of a contest. Returns the party of each who has exactly one.
     fn parties(&mut self, contest: &Contest) -> BTreeMap<String, String> {
         let mut all: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-        for part in contest.parts.iter().filter(|part| {
-            !part.vote.is_for_parties && part.table.votes.len() == 1 && part.table.shape != Some(Shape::Wide)
-        }) {
+        for part in contest
+            .parts
+            .iter()
+            .filter(|part| !part.vote.is_for_parties && part.vote.is_only && part.table.shape != Some(Shape::Wide))
+        {
             let Some(column) = part.table.column(Role::Party) else { continue };
             let pairs = part.table.joined(&[part.vote.columns(), vec![column]].concat());
             for (_, row) in super::places::distinct(part, &pairs) {

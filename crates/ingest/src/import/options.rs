@@ -5,8 +5,9 @@ use std::ops::RangeInclusive;
 use saylau_i18n::message::{Message, msg};
 use saylau_sources::form::Keep;
 
-use super::{Argument, ReadOptions, RowFilter};
-use crate::checks::Check;
+use super::{Argument, ReadOptions};
+use crate::questions::Check;
+use crate::table::filter::RowFilter;
 
 /// Returns the error for a value that an option does not take.
 pub fn invalid_value(option: &str, text: &str) -> Message {

@@ -1,12 +1,12 @@
 //! The user's ballot paper, and the meaning of each name in the files.
 
 use rustc_hash::FxHashMap;
-use saylau_sources::alike::fold;
 use saylau_tally::count::Account;
 
-use super::cells::is_nothing;
-use super::words::{self, Match};
 use super::{Candidate, Request, Role};
+use crate::dictionary::cells::is_nothing;
+use crate::dictionary::names::{kazakh_letters, key};
+use crate::dictionary::words::{self, Match};
 
 /// The meaning of a choice, or of the header of a column of votes.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -28,29 +28,6 @@ pub(crate) struct Paper<'r> {
     look_alikes: FxHashMap<&'r str, &'r Candidate>,
     /// The lines by code and constituency, if some code stands for several.
     local_codes: FxHashMap<[String; 2], &'r Candidate>,
-}
-
-/// Returns a key that is equal for names that differ only in case, punctuation and look-alike letters.
-pub(crate) fn key(name: &str) -> String {
-    let mut key = fold(name);
-    if key.is_empty() || name.contains(['%', '\\', '?']) {
-        return name.to_owned();
-    }
-    // Only these distinguish `5Ә` from `5А`, and `C++` from `C`.
-    let single = name.split(|letter: char| !letter.is_alphabetic()).filter(|word| word.chars().count() == 1);
-    key.extend(single.flat_map(kazakh_letters));
-    key.push_str(&name[name.trim_end_matches(['+', '#']).len()..]);
-    key
-}
-
-/// Returns, in upper case, the letters of a name that [`key`] folds to Russian ones.
-pub(crate) fn kazakh_letters(name: &str) -> impl Iterator<Item = char> {
-    name.chars().flat_map(char::to_uppercase).filter(|letter| "ӘҒҚҢӨҰҮҺ".contains(*letter))
-}
-
-/// Returns `true` if a name has both capital and small letters.
-pub(crate) fn is_mixed_case(name: &str) -> bool {
-    name.contains(char::is_lowercase) && name.contains(char::is_uppercase)
 }
 
 impl<'r> Paper<'r> {
@@ -139,7 +116,7 @@ impl<'r> Paper<'r> {
         match no_vote.or_else(|| if is_ballot { is_nothing(name).then_some(Account::Blank) } else { line() }) {
             Some(account) => Meaning::Account(account),
             None if is_ballot && words::is(name, "write-in") => {
-                Meaning::Option(crate::cvr::describe::WRITE_IN.to_owned())
+                Meaning::Option(crate::exports::describe::WRITE_IN.to_owned())
             }
             None if is_ballot && words::is(name, "absent") => Meaning::Absent,
             None => Meaning::Option(name.to_owned()),

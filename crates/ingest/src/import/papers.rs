@@ -10,11 +10,13 @@ use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
 use saylau_tally::sort::CompactSort;
 
-use super::contests::{BallotPaper, Contest, Part, is_contender};
-use super::paper::{Paper, key};
+use super::contests::{BallotPaper, Contest, Part};
+use super::paper::Paper;
 use super::places::distinct;
-use super::{Answer, Argument, Candidate, Request, Role, group_by, words};
-use crate::checks::{Asker, Check, listed};
+use super::{Answer, Argument, Candidate, Request, Role, group_by};
+use crate::dictionary::names::{is_contender, key};
+use crate::dictionary::words;
+use crate::questions::{Asker, Check, listed};
 
 /// The constituency of a contest that needs one, if nothing names it.
 const UNNAMED: &str = "1";

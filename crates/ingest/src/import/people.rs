@@ -1,8 +1,10 @@
 //! Finds the columns of a file of ballots that say who voted, whether or not they are read.
 
-use super::cells::{days, is_address};
-use super::table::Table;
-use super::{Role, RowFilter, words};
+use super::Role;
+use crate::dictionary::cells::{days, is_address};
+use crate::dictionary::words;
+use crate::table::Table;
+use crate::table::filter::RowFilter;
 
 /// The fewest digits of a phone number or a personal identification number.
 const MIN_PERSONAL_DIGITS: usize = 9;

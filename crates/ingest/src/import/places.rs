@@ -4,16 +4,17 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_i18n::message::msg;
-
-use super::contests::{Contest, Part};
-use super::paper::{Paper, is_mixed_case, key};
-use super::rows::Column;
-use super::table::Table;
-use super::words::are_alike;
-use super::{Answer, Request, Role};
-use crate::checks::{Asker, Check, listed};
 use saylau_tally::Kind;
 use saylau_tally::sort::CompactSort;
+
+use super::contests::{Contest, Part};
+use super::paper::Paper;
+use super::{Answer, Request, Role};
+use crate::dictionary::names::{is_mixed_case, key};
+use crate::dictionary::words::are_alike;
+use crate::questions::{Asker, Check, listed};
+use crate::table::Table;
+use crate::table::rows::Column;
 
 /// A function that finds the column with a given role, such as the region, in each table.
 type Finder<'f> = &'f dyn Fn(&Table) -> Option<usize>;

@@ -7,17 +7,19 @@ use saylau_manifest::ElectionFile;
 use saylau_manifest::manifest::{AsFound, SourceFormat, unspanned};
 use saylau_sources::error::Error;
 use saylau_sources::input::InputPath;
+use saylau_tally::Kind;
 use saylau_tally::election::Role as OptionRole;
 use saylau_tally::finding::{Code, Finding, Severity};
 
 use super::contests::{BallotPaper, Contest};
 use super::manifest::{Draft, id};
-use super::{Answer, Argument, ByProfile, Described, ImportError, Question, Reading, Request, files, words};
-use crate::Loaded;
-use crate::checks::Check;
-use crate::described::matching_profiles;
-use crate::load::load_by_profile;
-use saylau_tally::Kind;
+use super::{Answer, Argument, ByProfile, Described, ImportError, Question, Reading, Request};
+use crate::count::load_by_profile;
+use crate::count::loaded::Loaded;
+use crate::count::totals::matching_profiles;
+use crate::dictionary::words;
+use crate::questions::Check;
+use crate::table::paths;
 
 macro_rules! shipped {
     ($($name:literal)*) => { &[$(($name, include_str!(concat!("../../profiles/", $name, ".toml")))),*] };
@@ -76,8 +78,8 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
         ByProfile::Recognised if is_applicable && !request.reading.is_strict && request.paper.is_empty() => None,
         _ => return Ok(None),
     };
-    let (paths, mut taken) = (files::expand(request.files)?, BTreeSet::from(["election.toml".to_owned()]));
-    let files: Vec<_> = paths.iter().map(|path| (path.clone(), files::free(&mut taken, None, path))).collect();
+    let (paths, mut taken) = (paths::expand(request.files)?, BTreeSet::from(["election.toml".to_owned()]));
+    let files: Vec<_> = paths.iter().map(|path| (path.clone(), paths::free(&mut taken, None, path))).collect();
     let found = match chosen {
         Some(profile) => Some((profile.clone(), profile.count(&files, request)?)),
         None => recognise(&files, request)?,

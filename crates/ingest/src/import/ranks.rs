@@ -4,15 +4,17 @@ use saylau_i18n::message::msg;
 use saylau_sources::form::{Question, ValueKind};
 use saylau_tally::count::Account;
 
-use super::cells::{figure, is_nothing};
 use super::contests::Part;
 use super::headings::{self, Numbered};
 use super::roles::has_marks;
 use super::shape::unknown_figures;
-use super::table::Table;
-use super::words::{self, Match};
+use super::votes::Vote;
 use super::{Answer, Argument, Request, Role, grids};
-use crate::checks::{Asker, Check, columns, listed};
+use crate::dictionary::cells::{figure, is_nothing};
+use crate::dictionary::words::{self, Match};
+use crate::questions::{Asker, Check, listed};
+use crate::table::Table;
+use crate::table::figures::is_descriptive;
 
 /// The value of `--confirm` which says that 0 is the first rank.
 const FROM_ZERO: &str = "reading=from-zero";
@@ -101,7 +103,7 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
     }
     let may_be_candidate = |column: &usize| {
         let header = &table.headers[*column];
-        let is_about_row = columns::is_descriptive(table, *column) || words::is(header, "ballot-count");
+        let is_about_row = is_descriptive(table, *column) || words::is(header, "ballot-count");
         headings::split(header).is_some()
             || (!header.is_empty() && !has_choice && words::exact_role(header).is_none() && !is_about_row)
     };
@@ -216,8 +218,8 @@ pub(crate) fn begin_at_zero(table: &Table, columns: &[usize], question: &Questio
 }
 
 /// Asks about ranks and points that may mean something else.
-pub(crate) fn check(table: &Table, asker: &mut Asker) {
-    for question in table.votes.iter().map(|vote| &vote.question) {
+pub(crate) fn check(table: &Table, votes: &[Vote], asker: &mut Asker) {
+    for question in votes.iter().map(|vote| &vote.question) {
         let columns: Vec<usize> = question.rank.map_or_else(|| question.positions().collect(), |rank| vec![rank.0]);
         let count = |test: &dyn Fn(&[u64]) -> bool| share(table, &columns, question, test);
         if question.rank.is_some() && !table.identifies_ballots() {

@@ -8,13 +8,13 @@ use saylau_sources::opening::OpenSettings;
 use saylau_tally::count::Account;
 
 use super::contests::Contest;
-use super::head::{parse_rows, sheet_name};
 use super::paper::Meaning;
-use super::question::printable;
-use super::table::{RowKind, Table};
-use super::{Argument, Request, Role, ballots, group_by, joined};
-use super::{RowFilter, people};
-use crate::checks::listed;
+use super::{Argument, Request, Role, group_by, joined, people};
+use crate::questions::listed;
+use crate::questions::question::printable;
+use crate::table::filter::RowFilter;
+use crate::table::head::{parse_rows, sheet_name};
+use crate::table::{RowKind, Shape, Table, ballots};
 
 /// How many distinct values of a column are shown.
 const SAMPLES: usize = 3;
@@ -30,17 +30,6 @@ pub struct Reading {
     pub notes: Vec<Message>,
     /// The notes about what an option excluded or how weights count. The result repeats them.
     pub(crate) assumptions: Vec<Message>,
-}
-
-/// What a row of a table holds.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub enum Shape {
-    /// One ballot, or one mark of a ballot.
-    Ballots,
-    /// The votes of one choice.
-    Long,
-    /// The votes of all choices in one place.
-    Wide,
 }
 
 /// How files with the same columns were read.

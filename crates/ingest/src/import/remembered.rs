@@ -9,10 +9,11 @@ use saylau_i18n::message::{Message, msg};
 use saylau_manifest::manifest::{ElectionFormat, ReadingFormat};
 use saylau_tally::Kind;
 
-use super::roles::resolve;
-use super::table::Table;
-use super::{Answer, Argument, ReadOptions, Request, Role, RowFilter, tables, words};
-use crate::checks::{Asker, Check, listed};
+use super::{Answer, Argument, ReadOptions, Request, Role, tables};
+use crate::dictionary::words;
+use crate::questions::{Asker, Check, listed};
+use crate::table::Table;
+use crate::table::filter::{RowFilter, resolve};
 
 fn headers(table: &Table) -> Vec<String> {
     table.headers[..table.width()].to_vec()

@@ -1,20 +1,21 @@
 //! What the user states: the files, how to read them, and the ballot paper.
 
 use std::collections::BTreeSet;
-use std::fmt;
 use std::ops::RangeInclusive;
 
 use jiff::civil::Date;
 use saylau_manifest::manifest::{ReadingFormat, RuleFormat};
 use saylau_sources::form::Keep;
 use saylau_sources::input::InputPath;
-use saylau_sources::sheet::one_line;
 use saylau_tally::law::Edition;
 use saylau_tally::{Base, Kind, Threshold};
 
-use super::{Argument, DraftChoices, Profile, Role, cells};
-use crate::Options;
-use crate::grouped::Digests;
+use super::{Argument, DraftChoices, Profile, Role};
+use crate::count::files::Files;
+use crate::count::options::Options;
+use crate::dictionary::names::key;
+use crate::questions::asker::Asker;
+use crate::table::filter::RowFilter;
 
 /// The files of an election and everything that the user states about them.
 #[derive(Clone)]
@@ -52,13 +53,13 @@ pub struct Request<'a> {
     pub has_local_seats: bool,
     /// The options of the counting engine.
     pub options: Options<'a>,
-    /// Whether the digests of ballot files are needed.
-    pub digests: Digests,
+    /// The passes that have been made over the files.
+    pub passes: &'a Files,
 }
 
 impl<'a> Request<'a> {
     /// Creates a request that states nothing but `choices` and `reading`.
-    pub fn new(files: &'a [InputPath], choices: DraftChoices, reading: &'a ReadOptions) -> Self {
+    pub fn new(files: &'a [InputPath], choices: DraftChoices, reading: &'a ReadOptions, passes: &'a Files) -> Self {
         Self {
             files,
             second_round: &[],
@@ -76,7 +77,7 @@ impl<'a> Request<'a> {
             rule: None,
             has_local_seats: false,
             options: Options::default(),
-            digests: Digests::Compute,
+            passes,
         }
     }
 
@@ -88,6 +89,29 @@ impl<'a> Request<'a> {
     /// Returns `true` if the law fills the seats both from party lists and in constituencies.
     pub(crate) fn has_both_votes(&self) -> bool {
         self.choices.has_both_votes(self.law())
+    }
+
+    /// Creates an asker that knows what `--confirm`, `--same`, `--others` and `--only` confirm.
+    pub(crate) fn asker(&self) -> Asker {
+        let reading = self.reading;
+        let mut asker = Asker::new(reading.confirmed.clone());
+        asker.finds_header = reading.header.is_none();
+        let names = reading.same.iter().filter(|(spelling, name)| key(spelling) == key(name)).map(|(_, name)| name);
+        names.chain(self.others).for_each(|name| asker.confirm(format!("name={name}")));
+        for filter in reading.filters.iter().filter(|filter| filter.is_only) {
+            filter.value.split(',').for_each(|value| asker.confirm(format!("value={}", value.trim())));
+        }
+        asker
+    }
+
+    /// Returns the facts that rows are checked against.
+    pub(crate) fn row_context(&self) -> crate::questions::rows::Context<'a> {
+        crate::questions::rows::Context {
+            days: self.choices.date.map(|day| (day, self.second_date.unwrap_or(day).max(day))),
+            is_one_day: self.choices.kind != Kind::Custom,
+            invalid: &self.reading.invalid,
+            roll: self.roll,
+        }
     }
 
     /// Returns `true` if the ballot paper names constituencies.
@@ -161,54 +185,6 @@ pub struct Candidate {
     pub constituency: Option<String>,
     /// Whether the candidate withdrew before the vote, and so may have no figures.
     pub has_withdrawn: bool,
-}
-
-/// One `--only` or `--skip` option. The columns `file` and `sheet` select whole files and sheets.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct RowFilter {
-    pub(crate) column: String,
-    pub(crate) value: String,
-    pub(crate) is_only: bool,
-}
-
-impl RowFilter {
-    /// Keeps only the rows with `value` in `column`. Several filters on one column keep the rows that match any, as
-    /// does a comma-separated `value`.
-    pub fn only(column: &str, value: &str) -> Self {
-        Self { column: column.trim().to_owned(), value: value.trim().to_owned(), is_only: true }
-    }
-
-    /// Leaves out the rows with `value` in `column`.
-    pub fn skip(column: &str, value: &str) -> Self {
-        Self { is_only: false, ..Self::only(column, value) }
-    }
-
-    /// Returns `true` if `cell` is the filter's value or one of its values, ignoring case.
-    pub(crate) fn matches(&self, cell: &str) -> bool {
-        let (cell, value) = (one_line(cell.trim()).to_lowercase(), self.value.to_lowercase());
-        // A day stands for all of its timestamps.
-        let is_value = |value: &str| {
-            cell == value || (cells::day_part(&cell.to_uppercase()) == value && !cells::days(value).is_empty())
-        };
-        is_value(&value) || value.split(',').map(str::trim).any(is_value)
-    }
-
-    /// Returns `true` if the `filters` on one column leave out a row or file that goes by these `names`.
-    pub(crate) fn leave_out<'f>(filters: impl Iterator<Item = &'f Self>, names: &[&str]) -> bool {
-        let (only, skip): (Vec<_>, Vec<_>) = filters.partition(|filter| filter.is_only);
-        let matches = |filter: &&Self| names.iter().any(|name| filter.matches(name));
-        skip.iter().any(matches) || (!only.is_empty() && !only.iter().any(matches))
-    }
-
-    pub(crate) fn option(&self) -> Argument {
-        Argument::new(if self.is_only { "only" } else { "skip" }, format_args!("{}={}", self.column, self.value))
-    }
-}
-
-impl fmt::Display for RowFilter {
-    fn fmt(&self, formatter: &mut fmt::Formatter) -> fmt::Result {
-        self.option().fmt(formatter)
-    }
 }
 
 impl ReadOptions {

@@ -3,58 +3,19 @@
 use std::collections::BTreeMap;
 
 use saylau_i18n::message::{Message, msg};
-use saylau_sources::nearest::did_you_mean;
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
-
-use super::cells::{days, is_address, mark};
-use super::paper::Paper;
-use super::shape::unknown_figures;
-use super::table::Table;
-use super::words::{self, Match};
-use super::{Request, Role};
-use crate::checks::{Asker, columns};
 use saylau_tally::{Kind, Rule};
 
-/// Resolves headers or positions such as `3,5-9` to column indices. A number in double quotes is a header.
-pub(crate) fn resolve(table: &Table, columns: &str) -> Result<Vec<usize>, Message> {
-    resolve_in(&table.headers, table.width(), columns)
-}
-
-/// Like [`resolve`], given the headers, of which the first `width` are those of the file.
-pub(super) fn resolve_in(headers: &[String], width: usize, columns: &str) -> Result<Vec<usize>, Message> {
-    let by_header = |name: &str| {
-        let find = |test: &dyn Fn(&str) -> bool| headers.iter().position(|header| !header.is_empty() && test(header));
-        let folded = || find(&|header| header.to_lowercase() == name.trim().to_lowercase());
-        find(&|header| header == name.trim()).or_else(folded).or((name == "sheet").then_some(width))
-    };
-    if let Some(column) = columns.strip_prefix('"').and_then(|name| name.strip_suffix('"')).and_then(by_header) {
-        return Ok(vec![column]);
-    }
-    // A header may contain a comma itself.
-    if let Some(column) = by_header(columns).filter(|_| columns.trim().parse::<usize>().is_err()) {
-        return Ok(vec![column]);
-    }
-    let mut found = Vec::new();
-    for name in columns.split(',').map(str::trim) {
-        let (first, last) = name.split_once('-').unwrap_or((name, name));
-        let range = first.trim().parse::<usize>().ok().zip(last.trim().parse::<usize>().ok());
-        match (by_header(name), range.filter(|(first, last)| 1 <= *first && first <= last && *last <= width)) {
-            (Some(column), Some((position, _))) if column + 1 != position && !name.contains('-') => {
-                let headed = column + 1;
-                return Err(msg!("column-position-ambiguous", position, headed));
-            }
-            (Some(column), _) => found.push(column),
-            (None, Some((first, last))) => found.extend(first - 1..last),
-            (None, None) => {
-                let meant =
-                    did_you_mean(name, headers[..width].iter().map(String::as_str).filter(|name| !name.is_empty()));
-                return Err(msg!("column-name-unknown", name, meant));
-            }
-        }
-    }
-    Ok(found)
-}
+use super::paper::Paper;
+use super::shape::unknown_figures;
+use super::{Request, Role, column_questions};
+use crate::dictionary::cells::{days, is_address, mark};
+use crate::dictionary::words::{self, Match};
+use crate::questions::Asker;
+use crate::table::Table;
+use crate::table::figures::is_descriptive;
+use crate::table::filter::resolve;
 
 /// Applies `--column`, `--only` and `--skip` to each table that has their columns.
 pub(crate) fn apply_options(tables: &mut [Table], request: &Request) -> Result<(), Message> {
@@ -142,8 +103,7 @@ fn by_answers(table: &mut Table) {
                 || table.has(Role::Votes)
                 || words::header_role(&table.headers[column]) == Some(Role::Contest)
         };
-        if is_open && !columns::is_descriptive(table, column) && table.mostly(column, words::is_answer) && is_question()
-        {
+        if is_open && !is_descriptive(table, column) && table.mostly(column, words::is_answer) && is_question() {
             table.infer(column, Role::Choice);
         }
     }
@@ -186,7 +146,7 @@ fn by_headers(table: &mut Table, request: &Request, asker: &mut Asker) {
     let matches: Vec<_> =
         table.open_columns().into_iter().map(|column| (column, header_match(table, column, request))).collect();
     let is_unknown_figure = |(column, found): &&(usize, Option<_>)| {
-        found.is_none() && table.has_numbers(*column) && !columns::is_descriptive(table, *column)
+        found.is_none() && table.has_numbers(*column) && !is_descriptive(table, *column)
     };
     let first_figure = matches.iter().find(is_unknown_figure).map(|(column, _)| *column).or(table.column(Role::Option));
     let mut claims: BTreeMap<Role, Vec<(Match, usize)>> = BTreeMap::new();
@@ -221,7 +181,7 @@ fn by_headers(table: &mut Table, request: &Request, asker: &mut Asker) {
             Role::Choice | Role::Contest | Role::Voter => best,
             Role::Votes | Role::Account(_) | Role::Weight if best > 1 => {
                 let rivals: Vec<usize> = claims[..best].iter().map(|(_, column)| *column).collect();
-                columns::ask_which(table, role, &rivals, asker);
+                column_questions::ask_which(table, role, &rivals, asker);
                 0
             }
             _ => best.min(1),

@@ -3,22 +3,20 @@
 use rustc_hash::FxHashSet;
 use saylau_i18n::message::msg;
 
-use super::cells::figure;
 use super::roles::has_marks;
-use super::table::Table;
-
-use super::{Answer, Argument, Request, Role, Shape, words};
-use crate::checks::{Asker, Check, columns};
+use super::{Answer, Argument, Request, Role, column_questions};
+use crate::dictionary::cells::figure;
+use crate::dictionary::words;
+use crate::questions::{Asker, Check};
+use crate::table::figures::is_descriptive;
+use crate::table::{Shape, Table};
 
 /// Returns the columns without a role that have figures and no header of another meaning, so may hold votes.
 pub(crate) fn unknown_figures(table: &Table) -> Vec<usize> {
     let is_unknown = |column: &usize| {
         let header = &table.headers[*column];
         let is_term = words::exact_role(header).is_some_and(Role::is_figure);
-        table.has_numbers(*column)
-            && !is_term
-            && !words::is(header, "total")
-            && !columns::is_descriptive(table, *column)
+        table.has_numbers(*column) && !is_term && !words::is(header, "total") && !is_descriptive(table, *column)
     };
     table.open_where(is_unknown)
 }
@@ -130,14 +128,13 @@ pub(crate) fn decide(table: &mut Table, request: &Request, asker: &mut Asker) {
     };
     if table.contains_ballots() {
         // Once ballots are grouped, nothing shows that a column numbers their rows.
-        let numbering =
-            table.open_where(|column| table.headers[*column].is_empty() && columns::is_descriptive(table, *column));
+        let numbering = table.open_where(|column| table.headers[*column].is_empty() && is_descriptive(table, *column));
         table.explained.extend(numbering);
         check_first_row(table, asker);
-        columns::check_ballots(table, asker);
+        column_questions::check_ballots(table, asker);
     }
     match table.shape {
-        None => columns::ask_for_roles(table, asker),
+        None => column_questions::ask_for_roles(table, asker),
         Some(Shape::Ballots) if !request.reading.is_strict => infer_identity(table),
         Some(Shape::Ballots) => {}
         Some(_) => release_ballot_roles(table, asker),
@@ -162,12 +159,11 @@ fn infer_choice(table: &mut Table) {
         return;
     }
     let is_text = |column: &usize| !table.has_numbers(*column) && !table.filled(*column).is_empty();
-    let text = table.open_where(|column| is_text(column) && !columns::is_descriptive(table, *column));
+    let text = table.open_where(|column| is_text(column) && !is_descriptive(table, *column));
     let is_title = |column: &usize| table.headers[*column].ends_with('?') || table.header_is(*column, "office");
     let titled: Vec<usize> = text.iter().copied().filter(is_title).collect();
     let named: Vec<usize> = headed(table, "name").into_iter().filter(is_text).collect();
-    let is_unexplained =
-        |column: &usize| !columns::is_descriptive(table, *column) && !table.header_is(*column, "row-number");
+    let is_unexplained = |column: &usize| !is_descriptive(table, *column) && !table.header_is(*column, "row-number");
     let marked = table
         .open_where(|column| has_marks(table, *column) && is_unexplained(column) && !table.headers[*column].is_empty());
     let figures = unknown_figures(table);

@@ -5,9 +5,9 @@ use saylau_sources::input::InputPath;
 use saylau_sources::opening::{OpenSettings, read_whole};
 use saylau_sources::records::normalise_line_ends;
 
-use super::head::{self, Head, parse_rows};
 use super::{Answer, ImportError, Question};
-use crate::checks::{Check, files};
+use crate::questions::{Check, files};
+use crate::table::head::{self, Head, parse_rows};
 
 /// A small auxiliary table.
 pub struct SideTable {

@@ -8,17 +8,15 @@ use saylau_manifest::manifest::{
     Marked, NoChoice, NumbersFormat, OneOrMany, Position, Purpose, RulesFormat, SkipFormat, SourceFormat, Spanned,
     Spellings, ValueKind, VersionsFormat, WithoutContest, unspanned,
 };
-use saylau_sources::row_rules::Numbers;
 use saylau_tally::count::Account;
 
-use super::cells::{days, is_nothing, mark};
 use super::contests::{Contest, Part};
-use super::head::{Row, parse_rows};
 use super::manifest::id;
 use super::paper::Meaning;
-use super::table::{RowKind, Table};
-use super::{Request, Role, Shape, ballots, group_by, totals, words};
-use crate::checks::gaps;
+use super::{Request, Role, group_by};
+use crate::dictionary::cells::{is_nothing, mark};
+use crate::dictionary::words;
+use crate::table::{RowKind, Shape, Table, ballots};
 
 /// Returns the sources of all contests. Parts that differ only in their file share one.
 pub(crate) fn all(contests: &[Contest], request: &Request) -> Vec<SourceFormat> {
@@ -293,7 +291,7 @@ impl Source<'_> {
 
         // With one question, a row without an answer is a blank ballot anyway.
         let counts_blanks = self.request.needs_ballots() || reading.is_empty_invalid();
-        format.without_contest = Some(if counts_blanks || table.votes.len() == 1 {
+        format.without_contest = Some(if counts_blanks || self.part.vote.is_only {
             WithoutContest::Blank
         } else {
             WithoutContest::OtherPaper
@@ -351,17 +349,15 @@ impl Source<'_> {
         }
         (format.drop, format.keep, format.total) =
             (rules(&dropped, &name), rules(&selected, &name), rules(&totals, &name));
-        let Numbers { thousands, decimal, .. } = table.numbers;
-        let [thousands, decimal] = [thousands, decimal].map(|mark| mark.map(|mark| unspanned(mark.to_string())));
-        format.numbers = (table.numbers != Numbers::default())
-            .then(|| unspanned(NumbersFormat { thousands, decimal, share: false }));
+        format.numbers = NumbersFormat::from_numbers(table.numbers);
         let cells = || {
             table.columns_where(Role::is_figure).into_iter().flat_map(|column| table.rows.columns[column].values.iter())
         };
         format.empty =
             many(cells().filter(|cell| !cell.is_empty() && is_nothing(cell)).cloned().collect::<BTreeSet<_>>());
         format.cells = if cells().any(|cell| cell.starts_with("=\"")) { Cells::FormulaText } else { Cells::Plain };
-        format.empty_votes = gaps::exist(contest, part).then_some(EmptyVotes::Zero);
+        format.empty_votes =
+            Some(if self.request.reading.is_missing_zero { EmptyVotes::Zero } else { EmptyVotes::Ask });
 
         let mut figures: BTreeMap<String, Vec<usize>> = BTreeMap::new();
         let mut used: BTreeSet<usize> =
@@ -435,39 +431,19 @@ fn add_blank_to_invalid(table: &Table, figures: &mut BTreeMap<String, Vec<usize>
     let (invalid, further) =
         (columns(Account::Invalid), [columns(Account::Blank), columns(Account::Overvoted)].concat());
     let votes = if table.shape == Some(Shape::Wide) { table.columns(Role::Option) } else { columns(Account::Valid) };
-    let are_included =
-        |total: &usize| totals::figures(table, *total) == totals::sums(table, &[&votes[..], &invalid].concat());
+    let are_included = |total: &usize| {
+        crate::table::figures::figures(table, *total)
+            == crate::table::figures::sums(table, &[&votes[..], &invalid].concat())
+    };
     if !invalid.is_empty() && !further.is_empty() && !columns(Account::InBoxes).iter().any(are_included) {
         figures.insert(Account::Invalid.name().to_owned(), [invalid, further].concat());
     }
 }
 
-/// Returns whether the oldest row of the sample comes first, or `None` if its rows are in no order of time.
-pub(crate) fn is_oldest_first(table: &Table) -> Option<bool> {
-    let Some(column) = table.column(Role::Time) else { return Some(true) };
-    let moment = |row: &Row| {
-        let cell = row.cells.get(column)?;
-        let mut time: Vec<u32> = cell
-            .split_once([' ', 'T'])
-            .map_or(cell.as_str(), |(_, time)| time)
-            .split(|letter: char| !letter.is_ascii_digit())
-            .filter_map(|part| part.parse().ok())
-            .collect();
-        let half = ["AM", "PM"].into_iter().position(|half| cell.to_uppercase().contains(half));
-        if let (Some(hour), Some(half)) = (time.first_mut(), half) {
-            *hour = *hour % 12 + if half == 0 { 0 } else { 12 };
-        }
-        (!cell.is_empty()).then(|| (days(cell).last().copied(), time))
-    };
-    let rows = parse_rows(&table.head.text[table.head.data.1..], table.head.opening.delimiter);
-    let moments: Vec<_> = rows.filter_map(|row| moment(&row)).collect();
-    if moments.is_sorted() { Some(true) } else { moments.iter().rev().is_sorted().then_some(false) }
-}
-
 /// Returns which row of a voter to keep, given that `keep` goes by time and a file may have its newest row first.
 fn in_time(table: &Table, keep: Keep) -> Keep {
     match keep {
-        _ if is_oldest_first(table) != Some(false) => keep,
+        _ if table.is_oldest_first() != Some(false) => keep,
         Keep::First => Keep::Last,
         Keep::Last => Keep::First,
         _ => keep,

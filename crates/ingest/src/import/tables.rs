@@ -6,17 +6,17 @@ use std::path::Path;
 use rayon::prelude::*;
 use saylau_i18n::message::{Message, msg};
 use saylau_sources::error::{Error, ErrorKind};
+use saylau_sources::form::Keep;
 use saylau_sources::input::InputPath;
 use saylau_sources::opening::OpenSettings;
 
-use super::head::{self, Head};
-use super::paper::{Paper, key};
-use super::table::Table;
-use super::{
-    Argument, Cache, ImportError, Request, Role, RowFilter, Shape, ballots, files, forms, ranks, roles, shape, totals,
-};
-use crate::checks::{self, Asker};
-use crate::grouped::Digests;
+use super::paper::Paper;
+use super::{Argument, ImportError, Request, Role, column_questions, forms, ranks, roles, shape, totals};
+use crate::dictionary::names::key;
+use crate::questions::{self, Asker};
+use crate::table::filter::RowFilter;
+use crate::table::head::{self, Head};
+use crate::table::{Shape, Table, ballots, paths};
 
 /// More files than this go into a folder of their own.
 const MAX_LOOSE_FILES: usize = 12;
@@ -27,22 +27,21 @@ pub(crate) fn read(
     request: &Request,
     paper: &Paper,
     asker: &mut Asker,
-) -> Result<(Vec<Table>, Cache), ImportError> {
+) -> Result<Vec<Table>, ImportError> {
     tables.iter_mut().try_for_each(|table| forms::prepare(table, request))?;
     asker.has_several_tables = tables.len() > 1;
-    tables.retain(|table| checks::files::check_head(table, request, asker));
+    tables.retain(|table| questions::files::check_head(table, request.reading.sheet.is_some(), asker));
     if tables.is_empty() {
-        return Ok((tables, Cache::default()));
+        return Ok(tables);
     }
     roles::apply_options(&mut tables, request)?;
     name_files(&mut tables);
-    let mut cache = Cache::default();
-    // Digests show whether two files are the same.
-    let digests = if tables.len() > 1 { Digests::Compute } else { request.digests };
+    let digests = request.passes.digests_for(tables.len());
     for table in &mut tables {
         for column in table.columns(Role::None).into_iter().filter(|column| *column < table.width()) {
-            asker.confirm(checks::column_subject(table, column));
+            asker.confirm(questions::column_subject(table, column));
         }
+        table.keeps_by_time = matches!(request.reading.keep, Some(Keep::First | Keep::Last));
         let before = asker.len();
         ranks::assign(table, request, asker);
         forms::assign(table, request, asker);
@@ -62,45 +61,41 @@ pub(crate) fn read(
             shape::decide(table, request, asker);
         }
         if matches!(table.shape, Some(Shape::Long | Shape::Wide)) {
-            if let Some(coded) = table.read_all(digests)? {
+            if let Some(coded) = table.read_all(request.passes, digests)? {
                 table.dropped.clear();
                 table.apply_filters();
-                checks::files::check_quotes(&table.head, &coded.rows, asker);
-                cache.coded.push(coded);
+                questions::files::check_quotes(&table.head, &coded.rows, asker);
             }
             totals::sort_rows(table, asker);
-            checks::files::check_second_table(table, asker);
+            questions::files::check_second_table(table, asker);
         }
         if table.shape == Some(Shape::Wide) {
             totals::find_candidates(table, paper.is_given(), asker);
         }
     }
-    let mut with_ballots: Vec<&mut Table> = tables.iter_mut().filter(|table| table.contains_ballots()).collect();
-    if !with_ballots.is_empty() {
-        cache.grouped = Some(ballots::read(&mut with_ballots, &request.options, request.digests)?);
-    }
+    ballots::read(&mut tables, request.passes, &request.options)?;
     if asker.len() == 0 {
         check_filters(&tables, request)?;
         check_names(&tables, request)?;
     }
     for table in tables.iter().filter(|table| table.shape.is_some()) {
         if request.reading.is_strict {
-            checks::columns::check_strict(table, request, asker);
+            column_questions::check_strict(table, request, asker);
         } else if !asker.has_asked_about(table) {
-            checks::columns::check_unused(table, true, asker);
+            questions::columns::check_unused(table, true, asker);
         }
     }
-    Ok((tables, cache))
+    Ok(tables)
 }
 
 /// Returns the files that no filter leaves out, each with whether it belongs to the runoff.
 pub(super) fn paths(request: &Request) -> Result<Vec<(InputPath, bool)>, Error> {
-    let second = if request.second_round.is_empty() { Vec::new() } else { files::expand(request.second_round)? };
+    let second = if request.second_round.is_empty() { Vec::new() } else { paths::expand(request.second_round)? };
     let runoff_paths: BTreeSet<InputPath> = second.iter().filter_map(|path| path.canonicalize().ok()).collect();
-    let mut first = files::expand(request.files)?;
+    let mut first = paths::expand(request.files)?;
     first.retain(|path| runoff_paths.is_empty() || !path.canonicalize().is_ok_and(|path| runoff_paths.contains(&path)));
     let is_wanted = |(path, _): &(InputPath, bool)| {
-        let name = files::file_name(path);
+        let name = paths::file_name(path);
         let stem = name.rsplit_once('.').map_or(name.as_str(), |(stem, _)| stem);
         !is_left_out(request, "file", &[&name, &path.display().to_string(), stem])
     };
@@ -168,7 +163,7 @@ fn name_files(tables: &mut [Table]) {
     };
     let has_clash = [false, true].map(|is_runoff| {
         let paths = paths(is_runoff);
-        paths.iter().map(|path| files::file_name(path).to_lowercase()).collect::<BTreeSet<_>>().len() < paths.len()
+        paths.iter().map(|path| paths::file_name(path).to_lowercase()).collect::<BTreeSet<_>>().len() < paths.len()
     });
     let are_many = paths(false).len() > MAX_LOOSE_FILES;
     for index in 0..tables.len() {
@@ -178,15 +173,15 @@ fn name_files(tables: &mut [Table]) {
         let top = if table.is_runoff { Some("second-round") } else { are_many.then_some("files") };
         let name = match tables[..index].last().filter(|previous| previous.head.path == *path) {
             Some(previous) => previous.stored_name.clone(),
-            None if table.roles[table.width() + 1].is_some() && !folder.is_empty() => files::free(
+            None if table.roles[table.width() + 1].is_some() && !folder.is_empty() => paths::free(
                 &mut taken,
                 Some(&top.map_or_else(|| folder.to_owned(), |top| format!("{top}/{folder}"))),
                 path,
             ),
             None if has_clash[usize::from(table.is_runoff)] && !folder.is_empty() => {
-                files::free(&mut taken, top, Path::new(&format!("{folder}-{}", files::file_name(path))))
+                paths::free(&mut taken, top, Path::new(&format!("{folder}-{}", paths::file_name(path))))
             }
-            None => files::free(&mut taken, top, path),
+            None => paths::free(&mut taken, top, path),
         };
         tables[index].stored_name = name;
         tables[index].name_rows();
@@ -204,13 +199,13 @@ fn check_filters(tables: &[Table], request: &Request) -> Result<(), ImportError>
         };
         let values = || columns().flat_map(|column| column.values.iter()).map(String::as_str);
         if columns().next().is_some() && !values().any(|cell| filter.matches(cell)) {
-            let values = checks::listed(values().filter(|cell| !cell.is_empty()));
+            let values = questions::listed(values().filter(|cell| !cell.is_empty()));
             return Err(msg!("filter-value-not-found", option = filter.option(), values).into());
         }
     }
     match tables.iter().all(|table| table.counted.is_empty()) {
         true if !request.reading.filters.is_empty() => Err(msg!("filters-leave-nothing").into()),
-        true => Err(checks::files::no_rows(&tables[0]).into()),
+        true => Err(questions::files::no_rows(&tables[0]).into()),
         false => Ok(()),
     }
 }

@@ -8,13 +8,14 @@ use saylau_sources::records::normalise_line_ends;
 use saylau_sources::reshaped;
 use saylau_tally::count::Account;
 
-use super::cells::{figure, is_nothing, is_numeric, number_format};
-use super::head::{Head, Row};
 use super::shape::unknown_figures;
-use super::table::{RowKind, Table};
-
-use super::{Answer, Role, Shape, words};
-use crate::checks::{Asker, Check, columns};
+use super::{Answer, Role, column_questions};
+use crate::dictionary::cells::{is_nothing, is_numeric, number_format};
+use crate::dictionary::words;
+use crate::questions::{Asker, Check};
+use crate::table::figures::{figures, is_descriptive, stated_total, sums};
+use crate::table::head::{Head, Row};
+use crate::table::{RowKind, Shape, Table};
 
 /// Transposes the table. `stations` are the columns that each hold a station's votes.
 pub(crate) fn turned(table: &Table, stations: &[usize]) -> Result<Table, Error> {
@@ -79,19 +80,6 @@ pub(crate) fn sort_rows(table: &mut Table, asker: &mut Asker) {
     table.numbers = number_format(values.map(String::as_str).filter(|cell| is_numeric(cell)));
 }
 
-/// Returns the account and figure of a row outside the table that states a total.
-pub(crate) fn stated_total(row: &Row) -> Option<(Account, u64)> {
-    let (label, cell) = match row.filled().collect::<Vec<_>>()[..] {
-        [label, cell] => (label, cell),
-        [line] => line.rsplit_once(':')?,
-        _ => return None,
-    };
-    match words::exact_role(label)? {
-        Role::Account(account) => Some((account, figure(cell)?)),
-        _ => None,
-    }
-}
-
 /// Marks the rows after the last figures as notes, starting with the first that cannot be an unreported station.
 fn mark_notes(table: &mut Table, figures: &[usize]) {
     if table.is_turned {
@@ -149,20 +137,6 @@ fn mark_numbering(table: &mut Table, asker: &mut Asker) {
     }
 }
 
-/// The figures of a column in the counted rows; an empty cell is 0.
-pub(crate) fn figures(table: &Table, column: usize) -> Vec<u128> {
-    table.counted.iter().map(|row| table.figure(row, column).unwrap_or(0).into()).collect()
-}
-
-/// Returns the sums of `columns` in the counted rows.
-pub(crate) fn sums(table: &Table, columns: &[usize]) -> Vec<u128> {
-    let mut sums = vec![0; table.counted.len()];
-    for column in columns {
-        sums.iter_mut().zip(figures(table, *column)).for_each(|(sum, figure)| *sum += figure);
-    }
-    sums
-}
-
 /// Returns the columns of ballots without a valid vote.
 fn no_votes(table: &Table) -> Vec<usize> {
     table.columns_where(|role| matches!(role, Role::Account(Account::Invalid | Account::Blank | Account::Overvoted)))
@@ -206,9 +180,7 @@ pub(crate) fn find_candidates(table: &mut Table, is_paper_given: bool, asker: &m
     let mut is_proven = false;
     if !is_stated {
         let is_empty = |column: &usize| {
-            table.filled(*column).is_empty()
-                && !table.headers[*column].is_empty()
-                && !columns::is_descriptive(table, *column)
+            table.filled(*column).is_empty() && !table.headers[*column].is_empty() && !is_descriptive(table, *column)
         };
         let mut unknown = unknown_figures(table);
         let (first, last) = (unknown.first().copied(), unknown.last().copied());
@@ -239,7 +211,7 @@ pub(crate) fn find_candidates(table: &mut Table, is_paper_given: bool, asker: &m
         match account {
             Some((_, account)) if !table.has(Role::Account(account)) => table.infer(column, Role::Account(account)),
             Some(_) => table.explained.push(column),
-            None => columns::ask_about_total(table, column, (&votes, &ballots), asker),
+            None => column_questions::ask_about_total(table, column, (&votes, &ballots), asker),
         }
     }
     let is_total = |column: &usize| [&votes, &ballots].contains(&&figures(table, *column));
@@ -248,10 +220,10 @@ pub(crate) fn find_candidates(table: &mut Table, is_paper_given: bool, asker: &m
     }
     find_place(table, is_stated || is_proven, asker);
     if !is_stated && !is_proven {
-        columns::check_candidates(table, asker);
+        column_questions::check_candidates(table, asker);
     }
     if !is_stated && !asker.has_asked_about(table) {
-        columns::check_groups(table, is_proven, asker);
+        column_questions::check_groups(table, is_proven, asker);
     }
 }
 
@@ -269,6 +241,6 @@ fn find_place(table: &mut Table, are_candidates_known: bool, asker: &mut Asker) 
     match table.open_columns().into_iter().find(is_label) {
         Some(column) if are_candidates_known => table.infer(column, Role::Station),
         None if are_candidates_known && (table.counted.len() == 1 || table.has(Role::Round)) => {}
-        _ => columns::ask_for_roles(table, asker),
+        _ => column_questions::ask_for_roles(table, asker),
     }
 }

@@ -6,9 +6,9 @@ use saylau_i18n::message::msg;
 use saylau_manifest::VersionOrder;
 
 use super::contests::{Contest, Part};
-
-use super::{Answer, Argument, Request, Role, sources, words};
-use crate::checks::{Asker, Check, listed};
+use super::{Answer, Argument, Request, Role, sources};
+use crate::dictionary::words;
+use crate::questions::{Asker, Check, listed};
 
 /// Returns the parts that have a column of versions, each with that column.
 fn versioned<'c>(contest: &'c Contest) -> impl Iterator<Item = (&'c Part<'c>, usize)> {

@@ -1,16 +1,18 @@
-//! The votes in the rows of a table, whatever its shape: each is a label with a figure.
+//! The names in the rows of a table, whatever its shape. Their figures only show who stands where and which spelling
+//! is usual: no result and no question about figures comes from them.
 
 use rustc_hash::FxHashMap;
 use saylau_sources::coded::Ints;
 use saylau_sources::form::{Position, Question, ValueKind};
 use saylau_tally::election::Role as OptionRole;
 
-use super::cells::{figure, is_nothing, mark};
 use super::paper::Paper;
-use super::rows::Column;
-use super::table::Table;
-use super::{Request, Role, Shape, forms, grids, words};
-use crate::row_set::RowSet;
+use super::{Request, Role, forms, grids};
+use crate::count::row_set::RowSet;
+use crate::dictionary::cells::{figure, is_nothing, mark};
+use crate::dictionary::words;
+use crate::table::rows::Column;
+use crate::table::{Shape, Table};
 
 /// The labels that a cell represents, each with its figure.
 type Entries = Vec<(usize, u64)>;
@@ -21,6 +23,8 @@ pub(crate) struct Vote {
     pub title: String,
     /// Whether a column of parties holds it.
     pub is_for_parties: bool,
+    /// Whether the table has no other vote.
+    pub is_only: bool,
     /// The columns that hold it and, for ballots, how they are written.
     pub question: Question,
     /// The choices as they are written: cells, parts of cells, or headers.
@@ -99,7 +103,7 @@ impl Vote {
             cells.push((column, by_code));
         }
         let is_for_parties = columns.iter().all(|column| table.roles[*column] == Some(Role::Party));
-        Self { title, is_for_parties, question, labels, cells, factors: Factors::new(table) }
+        Self { title, is_for_parties, is_only: false, question, labels, cells, factors: Factors::new(table) }
     }
 
     /// Returns the index of each label in a row, with its figure. The figure is `None` if its cell is empty.
@@ -149,6 +153,14 @@ pub(crate) fn by_candidate(table: &Table, columns: &[usize], holds: ValueKind) -
 
 /// Returns the votes of a table whose roles are complete.
 pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Vec<Vote> {
+    let mut votes = find_all(table, request, paper);
+    if let [only] = &mut votes[..] {
+        only.is_only = true;
+    }
+    votes
+}
+
+fn find_all(table: &Table, request: &Request, paper: &Paper) -> Vec<Vote> {
     let (options, mut choices) = (table.columns(Role::Option), table.columns(Role::Choice));
     let only = |question| vec![Vote::new(table, String::new(), question)];
 

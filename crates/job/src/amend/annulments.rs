@@ -4,21 +4,20 @@ use std::collections::BTreeSet;
 
 use saylau_i18n::message::{Message, msg};
 use saylau_i18n::shell::shell_word;
-use saylau_ingest::Loaded;
-use saylau_ingest::checks::Check;
 use saylau_ingest::import::{Answer, Argument, ImportError};
+use saylau_ingest::{Check, Loaded};
+use saylau_manifest::manifest::{AnnulmentFormat, date, unspanned};
 use saylau_sources::nearest::did_you_mean;
 use saylau_tally::annulment::{Annulment, Area};
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::law::annulment_rule;
 use saylau_tally::text::{Id, Language};
-use toml_edit::{Table, value};
 
 use super::Editor;
-use super::decisions::author_and_date;
+use super::format::{key, plain};
 use crate::contests::{counted_stations, first_round_id, is_second_round};
 use crate::names::{matches_name, names_match};
-use crate::request::{ask, option_error};
+use crate::request::{ask, missing_date_error, option_error};
 
 /// The value of `--annul-in` that selects every contest.
 const ALL: &str = "all";
@@ -64,7 +63,7 @@ impl Editor<'_> {
             }
         }
         if !new.is_empty() {
-            self.text_mut()?.tables("annulment").extend(new);
+            self.format().annulment.extend(new.into_iter().map(unspanned));
             self.count_corrected()?;
         }
         Ok(())
@@ -84,7 +83,7 @@ impl Editor<'_> {
         Err(option_error(option, msg!("already-annulled", date = known.date)))
     }
 
-    fn annulment_table(&self, target: &Target, option: &str) -> Result<Table, ImportError> {
+    fn annulment_table(&self, target: &Target, option: &str) -> Result<AnnulmentFormat, ImportError> {
         let decisions = self.request.decisions;
         let (_, rule) = annulment_rule(&target.contest.kind, target.area, self.edition());
         let is_repeated = (!decisions.repeat_voting.is_empty()).then_some(true);
@@ -99,15 +98,18 @@ impl Editor<'_> {
             ];
             return Err(ask(Check::Annulment, format!("`{option}`"), msg!("ask-votes-again"), answers));
         };
-        let mut table =
-            Table::from_iter([("contest", target.contest.id.as_str()), (target.area.name(), target.place.as_str())]);
-        table.extend(target.within.map(|within| ("constituency", within.as_str())));
-        table.extend(author_and_date(decisions));
-        table.extend([
-            ("reason", value(decisions.reason.as_deref().unwrap_or_default())),
-            ("votes_again", value(votes_again)),
-        ]);
-        Ok(table)
+        let place = |area| (target.area == area).then_some(target.place);
+        Ok(AnnulmentFormat {
+            contest: key(&target.contest.id),
+            station: place(Area::Station).map(key),
+            region: place(Area::Region).map(key),
+            constituency: place(Area::Constituency).or(target.within).map(key),
+            author: plain(decisions.author.as_deref().unwrap_or_default()),
+            date: date(decisions.day.ok_or_else(missing_date_error)?),
+            reason: plain(decisions.reason.as_deref().unwrap_or_default()),
+            votes_again: Some(votes_again),
+            repeat_date: None,
+        })
     }
 }
 

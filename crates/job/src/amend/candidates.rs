@@ -4,16 +4,16 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_i18n::message::msg;
-use saylau_ingest::checks::Check;
+use saylau_ingest::Check;
 use saylau_ingest::import::{Answer, ImportError};
+use saylau_manifest::manifest::{PartyFormat, unspanned};
 use saylau_sources::alike::fold;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role};
 use saylau_tally::rules::CustomRule;
 use saylau_tally::text::Id;
-use toml_edit::{Item, Table, value};
 
 use super::Editor;
-use super::text::get_str;
+use super::format::plain;
 use crate::contests::{all_papers, is_second_round, option_name};
 use crate::names::{area_key, can_be_id, quoted_names};
 use crate::request::{ask, missing_date_error};
@@ -41,7 +41,7 @@ impl Editor<'_> {
             reject_individual_candidates(before, &listed, &file)?;
             let mut contest = before.clone();
             for paper in &mut contest.constituencies {
-                self.apply_facts(paper, &index)?;
+                self.apply_facts(paper, &index);
             }
             if contest != *before {
                 self.write_options(&contest)?;
@@ -80,7 +80,7 @@ impl Editor<'_> {
         )
     }
 
-    fn apply_facts(&mut self, paper: &mut Constituency, index: &CandidateIndex) -> Result<(), ImportError> {
+    fn apply_facts(&mut self, paper: &mut Constituency, index: &CandidateIndex) {
         let by_name = index.in_constituency(paper.id.as_str());
         for option in &mut paper.options {
             let Some(candidate) = by_name(option_name(option)) else { continue };
@@ -92,24 +92,22 @@ impl Editor<'_> {
             if let Some(party) =
                 candidate.party.as_ref().filter(|party| option.party.is_none() && **party != candidate.name)
             {
-                option.party = self.party_id(party)?;
+                option.party = self.party_id(party);
             }
         }
-        Ok(())
     }
 
-    /// Returns the ID of the party called `name`, adding a `[[party]]` table if there is none.
-    fn party_id(&mut self, name: &str) -> Result<Option<Id>, ImportError> {
-        let parties = self.text_mut()?.tables("party");
-        let known =
-            parties.iter().find(|party| party.get("name").or(party.get("id")).and_then(Item::as_str) == Some(name));
-        let known = known.and_then(|party| get_str(party, "id")).map(str::to_owned);
-        let id = known.unwrap_or_else(|| {
+    /// Returns the ID of the party called `name`, adding the party if there is none.
+    fn party_id(&mut self, name: &str) -> Option<Id> {
+        let parties = &mut self.format().party;
+        let is_called =
+            |party: &PartyFormat| party.name.as_ref().map_or(party.id.get_ref() == name, |own| *own == plain(name));
+        let index = parties.iter().position(is_called).unwrap_or_else(|| {
             let id = if can_be_id(name) { name.to_owned() } else { format!("party-{}", parties.len() + 1) };
-            parties.push(Table::from_iter([("id", value(&id)), ("name", value(name))]));
-            id
+            parties.push(PartyFormat { id: unspanned(id), name: Some(plain(name)), color: None });
+            parties.len() - 1
         });
-        Ok(Id::new(id).ok())
+        Id::new(parties[index].id.get_ref().as_str()).ok()
     }
 }
 

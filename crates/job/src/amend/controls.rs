@@ -7,22 +7,21 @@ use std::collections::BTreeMap;
 use saylau_i18n::message::msg;
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{ImportError, Role};
+use saylau_manifest::manifest::{ControlFigures, unspanned};
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::text::{Id, Language};
-use toml_edit::{Array, Item, Table, value};
 
 use super::Editor;
-use super::text::number;
 use crate::contests::{is_divided, is_second_round};
 use crate::names::{match_key, names_match, quoted_names};
-use crate::request::option_error;
+use crate::request::{FIGURES, option_error};
 use crate::side_tables::SideTable;
 
 const PLACES: [&str; 3] = ["region", "constituency", "station"];
 
 /// The control figures for one place or for the whole election.
 #[derive(Default)]
-struct Row {
+struct ControlRow {
     contest: Option<String>,
     is_second_round: Option<bool>,
     places: BTreeMap<&'static str, String>,
@@ -36,7 +35,7 @@ impl Editor<'_> {
         if controls.is_empty() {
             return Ok(());
         }
-        let mut rows = vec![Row { figures: controls.overall.clone(), ..Row::default() }];
+        let mut rows = vec![ControlRow { figures: controls.overall.clone(), ..ControlRow::default() }];
         for path in &controls.tables {
             rows.extend(table::rows(&SideTable::read(path, self.request)?.without_signatures(), self.request)?);
         }
@@ -45,21 +44,33 @@ impl Editor<'_> {
         let mut entries = Vec::new();
         for mut row in rows.into_iter().filter(|row| !row.figures.is_empty()) {
             for contests in self.contests_of(&mut row)? {
-                let ids: Array = contests.iter().map(|contest| contest.id.as_str()).collect();
-                let mut entry = Table::from_iter([("contest", value(ids))]);
-                entry.extend(Self::places_of(&row, &spellings));
-                let scaled =
-                    |key: &str, figure: u64| if key == "stations" { figure } else { figure.saturating_mul(unit) };
-                entry.extend(row.figures.iter().map(|(key, figure)| (*key, number(scaled(key, *figure)))));
-                entries.push(entry);
+                let mut places = Self::places_of(&row, &spellings);
+                let [region, constituency, station] = PLACES.map(|key| places.remove(key));
+                let [ballots, invalid, stations] = FIGURES.map(|key| row.figures.get(key).copied());
+                let [ballots, invalid] =
+                    [ballots, invalid].map(|figure| figure.map(|figure| figure.saturating_mul(unit)));
+                let contest = contests.iter().map(|contest| contest.id.to_string()).collect();
+                entries.push(ControlFigures {
+                    contest,
+                    contests: Vec::new(),
+                    region,
+                    constituency,
+                    station,
+                    ballots,
+                    invalid,
+                    stations,
+                });
             }
         }
-        let stored = self.text_mut()?.tables("expect");
-        let mut known: BTreeMap<_, _> = stored.iter().map(subject).zip(0..).collect();
+        let stored = &mut self.format().expect;
+        let mut known: BTreeMap<_, usize> = stored.iter().map(|entry| subject(entry.get_ref())).zip(0..).collect();
         for entry in entries {
-            match known.remove(&subject(&entry)).and_then(|index| stored.get_mut(index)) {
-                Some(old) => old.extend(entry),
-                None => stored.push(entry),
+            match known.remove(&subject(&entry)).map(|index| stored[index].get_mut()) {
+                Some(old) => {
+                    (old.ballots, old.invalid, old.stations) =
+                        (entry.ballots.or(old.ballots), entry.invalid.or(old.invalid), entry.stations.or(old.stations));
+                }
+                None => stored.push(unspanned(entry)),
             }
         }
         Ok(())
@@ -67,9 +78,9 @@ impl Editor<'_> {
 
     /// Returns the groups of contests that must each match the figures of `row`. A row without a round applies to the
     /// first round that this command reads.
-    fn contests_of(&self, row: &mut Row) -> Result<Vec<Vec<&Contest>>, ImportError> {
+    fn contests_of(&self, row: &mut ControlRow) -> Result<Vec<Vec<&Contest>>, ImportError> {
         let all = &self.loaded.election.contests;
-        let adds_runoff = self.plan.is_stored && !self.request.details.second_round.is_empty();
+        let adds_runoff = self.plan.is_stored() && !self.request.details.second_round.is_empty();
         let wanted = row.is_second_round.unwrap_or(adds_runoff || all.iter().all(is_second_round));
         let has_title = |contest: &Contest, name: &str| {
             let titles = Language::ALL.map(|language| contest.title.get(language));
@@ -115,7 +126,7 @@ impl Editor<'_> {
 
     /// Returns the places of `row`, spelt as in the count. A station's region and constituency only disambiguate it, so
     /// they are omitted unless the count has several.
-    fn places_of(row: &Row, spellings: &Spellings) -> Vec<(&'static str, Item)> {
+    fn places_of(row: &ControlRow, spellings: &Spellings) -> BTreeMap<&'static str, String> {
         let is_used = |key: &str| key == "station" || spellings[key].len() > 1 || !row.places.contains_key("station");
         let respell = |(key, name): (&&'static str, &String)| {
             // The Senate's regions are its constituencies, and in a table of regions each region is counted as a
@@ -125,7 +136,7 @@ impl Editor<'_> {
                 .chain(PLACES.into_iter().filter(|_| spellings[key].len() < 2 && row.places.len() == 1));
             let found = keys.find_map(|key| Some((key, spellings[key].get(&match_key(name))?)));
             let (key, name) = found.unwrap_or((key, name));
-            (key, value(name))
+            (key, name.clone())
         };
         row.places.iter().filter(|(key, _)| is_used(key)).map(respell).collect()
     }
@@ -150,6 +161,6 @@ fn spellings(loaded: &Loaded) -> Spellings {
 }
 
 /// Returns the contests and the place that an `[[expect]]` is about.
-fn subject(entry: &Table) -> Vec<Option<String>> {
-    ["contest"].into_iter().chain(PLACES).map(|key| Some(entry.get(key)?.to_string().trim().to_owned())).collect()
+fn subject(entry: &ControlFigures) -> (Vec<toml::Spanned<String>>, [Option<String>; 3]) {
+    (entry.contest.0.clone(), [&entry.region, &entry.constituency, &entry.station].map(Clone::clone))
 }

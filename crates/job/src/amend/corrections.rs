@@ -1,17 +1,17 @@
 //! Appends the rows of a user's `--corrections` table to the election's append-only corrections table.
 
+use std::collections::BTreeMap;
 use std::path::Path;
 
 use saylau_i18n::message::msg;
 use saylau_ingest::import::{ImportError, Role, words};
+use saylau_manifest::manifest::{AssumptionFormat, CorrectionsFormat, unspanned};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_tally::count::Account;
 use saylau_tally::election::{Contest, Election};
 use saylau_tally::finding::Code;
-use saylau_tally::text::{escape_cell, unescape_cell};
-use toml_edit::{Item, Table, value};
+use saylau_tally::text::{Language, escape_cell, unescape_cell};
 
-use super::text::english_text;
 use super::{Editor, single};
 use crate::contests::{all_options, first_round_id, is_nationwide, is_second_round};
 use crate::error::{bare_message, help_message};
@@ -42,27 +42,19 @@ const CONSTITUENCY: usize = 8;
 
 /// One correction, with its cells in the order of [`HEADERS`].
 #[derive(Clone)]
-struct Row {
+struct CorrectionRow {
     cells: [String; 9],
     /// The index of the row in its table.
     index: usize,
 }
 
-impl Row {
-    /// Returns `true` if this row duplicates `stored`. An empty contest matches any, because the row may date from when
-    /// the election had only one contest.
-    fn duplicates(&self, stored: &Self) -> bool {
-        let mut cells = self.cells.iter().zip(&stored.cells).enumerate();
-        cells.all(|(column, (cell, other))| cell == other || (column == CONTEST && cell.is_empty()))
-    }
-}
-
-/// Returns `true` if an `[[assumption]]` says that a total row differs from the sum of the other rows. This matches on
-/// the text, because folders store nothing else.
-fn is_wrong_total_assumption(assumption: &Table) -> bool {
+/// Returns `true` if an `[[assumption]]` says that a total row differs from the sum of the other rows. Only earlier
+/// releases wrote these sentences, and their folders store nothing else.
+fn is_wrong_total_assumption(assumption: &AssumptionFormat) -> bool {
+    let text = assumption.text.get_ref().0.get(Language::English);
     [", and the places make ", " is called a total and isn't the sum of the others"]
         .iter()
-        .any(|phrase| english_text(assumption).contains(phrase))
+        .any(|phrase| text.contains(phrase))
 }
 
 impl Editor<'_> {
@@ -70,13 +62,23 @@ impl Editor<'_> {
         let Some(path) = &self.request.decisions.corrections else { return Ok(()) };
         let table = SideTable::read(path, self.request)?.without_signatures();
         let mut new = parse_rows(&table, &self.loaded()?.election)?;
-        let name = self.corrections_name(&path.with_extension("csv"))?;
+        let name = self.corrections_name(&path.with_extension("csv"));
         let stored = self.corrections_in(&name)?;
-        for stored in &stored {
-            if let Some(index) = new.iter().position(|row| row.duplicates(stored)) {
-                new.remove(index);
-            }
+        let mut known: BTreeMap<[String; 9], usize> = BTreeMap::new();
+        for row in &stored {
+            *known.entry(row.cells.clone()).or_default() += 1;
         }
+        // An empty contest matches any, because the row may date from when the election had only one contest.
+        new.retain(|row| {
+            let any = self.loaded.election.contests.iter().map(|contest| contest.id.as_str());
+            let contests: Vec<&str> =
+                if row.cells[CONTEST].is_empty() { any.chain([""]).collect() } else { vec![&row.cells[CONTEST]] };
+            !contests.into_iter().any(|contest| {
+                let mut cells = row.cells.clone();
+                contest.clone_into(&mut cells[CONTEST]);
+                known.get_mut(&cells).filter(|left| **left > 0).map(|left| *left -= 1).is_some()
+            })
+        });
         if new.is_empty() {
             return Ok(());
         }
@@ -90,13 +92,9 @@ impl Editor<'_> {
             .filter_map(|finding| finding.text("cell"));
         let corrects_cell = cells.any(|cell| new.iter().any(|row| row.cells[OLD] == cell));
         let first_new_line = stored.len() + 2;
-        let section = self.write_corrections(&name, &[stored, new.clone()].concat())?;
-        if has_wrong_total {
-            section["settle_totals"] = value(true);
-        }
-        if corrects_cell {
-            section["unreadable_cells"] = value(true);
-        }
+        let section = self.write_corrections(&name, &[stored, new.clone()].concat());
+        section.settle_totals |= has_wrong_total;
+        section.unreadable_cells |= corrects_cell;
         self.count_corrected().map_err(|error| {
             let row = error.line().and_then(|line| new.get(line.checked_sub(first_new_line)?));
             match row.filter(|_| error.file() == name) {
@@ -105,7 +103,7 @@ impl Editor<'_> {
             }
         })?;
         if has_wrong_total && !self.has_finding(Code::TotalNotOfRows) {
-            self.text_mut()?.tables("assumption").retain(|table| !is_wrong_total_assumption(table));
+            self.format().assumption.retain(|table| !is_wrong_total_assumption(table));
         }
         Ok(())
     }
@@ -115,29 +113,38 @@ impl Editor<'_> {
         if rows.is_empty() {
             return Ok(());
         }
-        let name = self.corrections_name(Path::new("corrections.csv"))?;
+        let name = self.corrections_name(Path::new("corrections.csv"));
         let mut all = self.corrections_in(&name)?;
-        all.extend(rows.into_iter().map(|cells| Row { cells, index: 0 }));
-        self.write_corrections(&name, &all).map(drop)
+        all.extend(rows.into_iter().map(|cells| CorrectionRow { cells, index: 0 }));
+        self.write_corrections(&name, &all);
+        Ok(())
     }
 
     /// Returns the file name of the election's corrections table, or an unused name based on `path` if there is no such
     /// table yet.
-    fn corrections_name(&mut self, path: &Path) -> Result<String, ImportError> {
-        let named = self.text_mut()?.root().get("corrections").and_then(|table| table.get("file")?.as_str());
-        let named = named.map(str::to_owned);
-        Ok(named.unwrap_or_else(|| self.unused_file_name(path)))
+    fn corrections_name(&self, path: &Path) -> String {
+        self.plan
+            .draft
+            .format
+            .corrections
+            .as_ref()
+            .map_or_else(|| self.unused_file_name(path), |table| table.file.get_ref().clone())
     }
 
     /// Replaces the election's table of corrections, and returns the `[corrections]` that names it.
-    fn write_corrections(&mut self, name: &str, rows: &[Row]) -> Result<&mut Item, ImportError> {
+    fn write_corrections(&mut self, name: &str, rows: &[CorrectionRow]) -> &mut CorrectionsFormat {
         self.plan.files.retain(|(_, other)| other != name);
         self.plan.files.push(in_memory_file(name, format_table(rows)));
-        Ok(self.text_mut()?.root().entry("corrections").or_insert(Item::Table(Table::from_iter([("file", name)]))))
+        self.needs_count = true;
+        self.format().corrections.get_or_insert(CorrectionsFormat {
+            file: unspanned(name.to_owned()),
+            settle_totals: false,
+            unreadable_cells: false,
+        })
     }
 
     /// Returns the corrections stored in the election's file called `name`.
-    fn corrections_in(&self, name: &str) -> Result<Vec<Row>, ImportError> {
+    fn corrections_in(&self, name: &str) -> Result<Vec<CorrectionRow>, ImportError> {
         let mut annulled = self.loaded.election.contests.iter().flat_map(Contest::annulled_stations);
         let has_any = self.loaded.corrections.as_ref().is_some_and(|stored| !stored.is_empty())
             || annulled.any(|station| !station.corrections.is_empty());
@@ -147,7 +154,7 @@ impl Editor<'_> {
 }
 
 /// Parses the rows of a table, normalising dates, contests and accounts to their stored form.
-fn parse_rows(table: &SideTable, election: &Election) -> Result<Vec<Row>, Error> {
+fn parse_rows(table: &SideTable, election: &Election) -> Result<Vec<CorrectionRow>, Error> {
     let columns = find_columns(table)?;
     let are_rounds = columns[CONTEST].is_some_and(|index| words::has(table.header(index), "round-word"));
     let row = |(index, written): (usize, &Vec<String>)| {
@@ -170,7 +177,7 @@ fn parse_rows(table: &SideTable, election: &Election) -> Result<Vec<Row>, Error>
             // A contest may be called 1 or 2.
             cells[CONTEST].clear();
         }
-        Row { cells, index }
+        CorrectionRow { cells, index }
     };
     Ok(table.rows.iter().enumerate().skip(1).map(row).collect())
 }
@@ -238,7 +245,7 @@ fn find_contest<'e>(
     exact.or(only).or_else(|| single(matching))
 }
 
-fn check_contests(table: &SideTable, rows: &[Row], election: &Election) -> Result<(), Error> {
+fn check_contests(table: &SideTable, rows: &[CorrectionRow], election: &Election) -> Result<(), Error> {
     let ids = || election.contests.iter().map(|contest| contest.id.as_str());
     let Some(row) = rows.iter().find(|row| ids().all(|id| id != row.cells[CONTEST])) else { return Ok(()) };
     let error = table.row_error(row.index, ErrorKind::Setting, msg!("correction-contest-ambiguous"));
@@ -246,7 +253,7 @@ fn check_contests(table: &SideTable, rows: &[Row], election: &Election) -> Resul
 }
 
 /// Formats `rows` as the stored corrections table.
-fn format_table(rows: &[Row]) -> Vec<u8> {
+fn format_table(rows: &[CorrectionRow]) -> Vec<u8> {
     let width = CONSTITUENCY + usize::from(rows.iter().any(|row| !row.cells[CONSTITUENCY].is_empty()));
     let header = HEADERS.map(|names| names[0]);
     // Rows that the table already had are escaped.
@@ -255,7 +262,7 @@ fn format_table(rows: &[Row]) -> Vec<u8> {
 }
 
 /// Maps an error in the stored table back to the row that the user wrote.
-fn map_to_user_row(table: &SideTable, row: &Row, error: &Error) -> Error {
+fn map_to_user_row(table: &SideTable, row: &CorrectionRow, error: &Error) -> Error {
     let mapped = table.row_error(row.index, error.kind(), bare_message(error));
     match help_message(error) {
         Some(help) => mapped.help(help),

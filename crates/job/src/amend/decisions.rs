@@ -3,14 +3,14 @@
 use saylau_i18n::message::{Message, msg};
 use saylau_i18n::shell::shell_word;
 use saylau_ingest::import::ImportError;
+use saylau_manifest::manifest::{AcceptanceFormat, date, unspanned};
 use saylau_tally::election::Election;
 use saylau_tally::law::{self, ContestResult, open_questions};
 use saylau_tally::outcome::{DecisionKind, RecordedDecision};
 use saylau_tally::text::{Id, Text};
-use toml_edit::{Array, Item, Table, value};
 
 use super::Editor;
-use super::text::day;
+use super::format::plain;
 use crate::contests::{all_papers, is_second_round, option_name};
 use crate::names::{names_match, quoted_names, visible};
 use crate::request::{Decisions, Purpose, option_error};
@@ -90,34 +90,23 @@ impl Editor<'_> {
             let (contest, constituency, among) = (contest.clone(), constituency.clone(), question.among.clone());
             let (author, date) = (self.request.decisions.author.as_deref().map(Text::same), self.request.decisions.day);
             let (question, by) = (question.kind, answer.by);
-            self.record(RecordedDecision { contest, constituency, question, among, chosen, by, author, date })?;
+            self.record(RecordedDecision { contest, constituency, question, among, chosen, by, author, date });
         }
         Ok(())
     }
 
-    fn record(&mut self, decision: RecordedDecision) -> Result<(), ImportError> {
-        let ids = |ids: &[Id]| value(ids.iter().map(Id::as_str).collect::<Array>());
-        let mut table = Table::from_iter([
-            ("contest", value(decision.contest.as_str())),
-            ("constituency", value(decision.constituency.as_str())),
-            ("question", value(decision.question.name())),
-            ("among", ids(&decision.among)),
-            ("chosen", ids(&decision.chosen)),
-            ("by", value(if decision.by == DecisionKind::Lot { "lot" } else { "ruling" })),
-        ]);
-        table.extend(author_and_date(self.request.decisions));
-        self.text_mut()?.tables("decision").push(table);
+    fn record(&mut self, decision: RecordedDecision) {
+        self.format().decision.push((&decision).into());
         // No figure has changed, so a recount is needed only for an election that is saved: its record holds the digest
         // of the text.
         if self.request.purpose == Purpose::Outcome {
             self.loaded.decisions.push(decision);
             self.is_stale = false;
         }
-        Ok(())
     }
 
     pub(super) fn apply_acceptances(&mut self) -> Result<(), ImportError> {
-        let Decisions { accepted, reason, .. } = self.request.decisions;
+        let Decisions { accepted, reason, author, day, .. } = self.request.decisions;
         for code in accepted {
             let loaded = self.loaded()?;
             if loaded.acceptances.iter().any(|known| known.code == *code && known.station.is_none()) {
@@ -126,19 +115,17 @@ impl Editor<'_> {
             if loaded.findings.iter().all(|finding| finding.code != *code) {
                 return Err(option_error(&format!("--accept {}", shell_word(code)), msg!("accept-matches-nothing")));
             }
-            let mut table = Table::from_iter([("code", value(code))]);
-            table.extend(author_and_date(self.request.decisions));
-            table.insert("reason", value(reason.as_deref().unwrap_or_default()));
-            self.text_mut()?.tables("acceptance").push(table);
+            self.format().acceptance.push(AcceptanceFormat {
+                code: unspanned(code.clone()),
+                contest: None,
+                station: None,
+                author: author.as_deref().map(plain),
+                date: day.map(date),
+                reason: plain(reason.as_deref().unwrap_or_default()),
+            });
         }
         Ok(())
     }
-}
-
-/// Returns the keys `author` and `date`, each only if the user stated it.
-pub(super) fn author_and_date(decisions: &Decisions) -> impl Iterator<Item = (&'static str, Item)> {
-    let author = decisions.author.as_ref().map(|author| ("author", value(author)));
-    author.into_iter().chain(decisions.day.map(|date| ("date", day(date))))
 }
 
 /// Returns the error for a `--lot` or `--ruling` that answers no open question.

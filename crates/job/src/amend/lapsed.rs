@@ -4,23 +4,31 @@
 use saylau_i18n::message::{Message, msg};
 use saylau_ingest::Loaded;
 use saylau_ingest::import::ImportError;
+use saylau_manifest::manifest::{AcceptanceFormat, ElectionFormat};
 use saylau_sources::error::Error;
 use saylau_tally::count::ContestCount;
-use saylau_tally::election::Election;
+use saylau_tally::election::{Contest, Election};
 use saylau_tally::finding::Finding;
-use saylau_tally::law::{self, ContestResult, keep_paths, standing_decisions};
-use saylau_tally::outcome::{DecisionKind, Outcome, RecordedDecision};
+use saylau_tally::law::{self, keep_paths, standing_decisions};
+use saylau_tally::outcome::{DecisionKind, RecordedDecision};
 use saylau_tally::text::Id;
-use toml_edit::{Item, Table, Value};
+use toml::Spanned;
 
 use super::Editor;
-use super::text::{ElectionText, get_str, items, name, push_unique};
-use crate::contests::is_second_round;
+use super::format::{ElectionEdits, is};
+use crate::contests::{is_divided, is_second_round};
 use crate::plan::Plan;
 use crate::request::Request;
 
 /// Returns the `[[notice]]` table that replaces a decision whose question no longer arises.
 pub fn lapse_warning(decision: &RecordedDecision, election: &Election) -> String {
+    format!(
+        "\n[[notice]]\ntext = {}\n",
+        saylau_ingest::import::name(&lapse_notice(decision, election)).get_ref().to_toml()
+    )
+}
+
+fn lapse_notice(decision: &RecordedDecision, election: &Election) -> Message {
     let contest = election.contest(&decision.contest);
     let paper = contest.and_then(|contest| contest.constituency(&decision.constituency));
     let names = |ids: &[Id]| {
@@ -37,15 +45,10 @@ pub fn lapse_warning(decision: &RecordedDecision, election: &Election) -> String
         (DecisionKind::Lot, Some(day)) => msg!("dated-lot-obsolete", day, among, chosen),
         (DecisionKind::Ruling, Some(day)) => msg!("dated-ruling-obsolete", day, chosen),
     };
-    let text = match paper.filter(|paper| paper.id != Id::nation()) {
+    match paper.filter(|paper| paper.id != Id::nation()) {
         Some(paper) => msg!("constituency-prefix", constituency = paper.id, ended),
         None => ended,
-    };
-    notice(&text)
-}
-
-fn notice(text: &Message) -> String {
-    format!("\n[[notice]]\ntext = {}\n", name(|language| text.get(language).to_owned()))
+    }
 }
 
 impl Editor<'_> {
@@ -54,7 +57,7 @@ impl Editor<'_> {
     pub(super) fn remove_lapsed_decisions(&mut self) -> Result<(), ImportError> {
         let is_corrected = self.request.decisions.changes_figures()
             || self.plan.adds_votes
-            || (self.plan.is_stored && self.request.paths.len() > 1);
+            || (self.plan.is_stored() && self.request.paths.len() > 1);
         if !is_corrected {
             return Ok(());
         }
@@ -67,91 +70,98 @@ impl Editor<'_> {
         }
         let standing = standing_decisions(election, &sums, decisions, edition);
         let lapsed = decisions.iter().enumerate().filter(|(_, decision)| !standing.contains(decision));
-        let lapsed: Vec<_> = lapsed.map(|(index, decision)| (index, lapse_warning(decision, election))).collect();
+        let lapsed: Vec<_> = lapsed.map(|(index, decision)| (index, lapse_notice(decision, election))).collect();
         for (removed, (index, warning)) in lapsed.iter().enumerate() {
-            self.text_mut()?.tables("decision").remove(index - removed);
-            self.text_mut()?.append(warning)?;
+            self.format().decision.remove(index - removed);
+            self.format().add_notice(warning);
         }
         Ok(())
     }
 
-    /// Replaces each stored runoff that its first round no longer calls anywhere with a notice. Its files stay in the
-    /// folder.
+    /// Takes each constituency out of a stored runoff that its first round no longer calls there, and adds a notice. The
+    /// files stay in the folder.
     fn remove_lapsed_runoffs(&mut self) -> Result<(), ImportError> {
-        let is_stored = self.plan.is_stored && self.request.details.second_round.is_empty();
+        let is_stored = self.plan.is_stored() && self.request.details.second_round.is_empty();
         if !is_stored || !self.loaded()?.election.contests.iter().any(is_second_round) {
             return Ok(());
         }
-        while let Err(law::Error::SecondRoundNotCalled { contest, .. }) = self.decide()? {
-            let mut text = ElectionText::parse(&self.text_mut()?.to_string())?;
-            let Some(runoff) = self.loaded()?.election.contest(&contest).cloned() else { break };
-            let files: Vec<_> =
-                text.sources(&contest).flat_map(|source| items(source.get("files").and_then(Item::as_value))).collect();
-            text.tables("contest").retain(|table| get_str(table, "id") != Some(contest.as_str()));
-            for key in ["source", "decision", "acceptance", "annulment", "expect"] {
-                text.tables(key).retain(|table| get_str(table, "contest") != Some(contest.as_str()));
-            }
-            for file in files.iter().filter_map(Value::as_str) {
-                push_unique(text.root(), "ignore", file);
-            }
-            text.append(&notice(&msg!("runoff-obsolete")))?;
-            let before = self.text.replace(text);
-            self.is_stale = true;
-            let is_called = |result: &ContestResult| {
-                let mut outcomes =
-                    result.determinations.iter().filter(|own| runoff.constituency(&own.constituency).is_some());
-                Some(&result.contest) == runoff.first_round()
-                    && outcomes.any(|own| matches!(own.outcome, Outcome::Runoff { .. }))
+        while let Err(law::Error::SecondRoundNotCalled { contest, constituency, .. }) = self.decide()? {
+            let (before, Some(runoff)) =
+                (self.plan.draft.format.clone(), self.loaded.election.contest(&contest).cloned())
+            else {
+                break;
             };
+            let (format, mut notice) = (self.format(), msg!("runoff-obsolete"));
+            let mut is_removed = true;
+            if is_divided(&runoff) {
+                is_removed = remove_constituency(format, &runoff, &constituency)?;
+            } else {
+                format.remove_contest(&contest);
+            }
+            if constituency != Id::nation() {
+                notice = msg!("constituency-prefix", constituency, ended = notice);
+            }
+            format.add_notice(&notice);
             // Otherwise the law reports the runoff that is not due.
-            if self.decide().map_or(true, |results| results.is_ok_and(|results| results.iter().any(is_called))) {
-                (self.text, self.is_stale) = (before, true);
+            if !is_removed || self.count_corrected().is_err() {
+                *self.format() = before;
                 break;
             }
         }
         Ok(())
     }
 
-    /// Recounts after corrections have been added.
+    /// Recounts after figures have changed, without the acceptances of the findings that are gone.
     pub(super) fn count_corrected(&mut self) -> Result<(), Error> {
         let Err(error) = self.loaded() else { return Ok(()) };
-        let Some(text) = self.text.take().filter(|_| !self.loaded.acceptances.is_empty()) else { return Err(error) };
-        self.plan.toml = text.to_string();
+        if self.loaded.acceptances.is_empty() {
+            return Err(error);
+        }
         self.loaded = self.plan.count_corrected(self.request)?;
+        (self.is_stale, self.needs_count) = (false, false);
         Ok(())
     }
 }
 
-impl Plan {
-    /// Recounts after removing the acceptances of findings that the corrections have resolved.
-    pub(super) fn count_corrected(&mut self, request: &Request) -> Result<Loaded, Error> {
-        if let Some(toml) = self.without_resolved_acceptances(request) {
-            self.toml = toml;
-        }
-        self.count_with(&self.toml, request)
-    }
-
-    fn without_resolved_acceptances(&self, request: &Request) -> Option<String> {
-        let mut text = ElectionText::parse(&self.toml).ok()?;
-        let accepted = std::mem::take(text.tables("acceptance"));
-        let findings = self.count_with(&text.to_string(), request).ok()?.findings;
-        let mut notices = String::new();
-        for acceptance in accepted {
-            if findings.iter().any(|finding| covers(&acceptance, finding)) {
-                text.tables("acceptance").push(acceptance);
-            } else {
-                let about = ["code", "station"].into_iter().filter_map(|key| get_str(&acceptance, key));
-                notices += &notice(&msg!("acceptance-obsolete", about = about.collect::<Vec<_>>().join(", ")));
-            }
-        }
-        text.append(&notices).ok().map(|()| text.to_string())
-    }
+/// Takes one of several constituencies out of a runoff. Returns `false` if no column of a source names it.
+fn remove_constituency(format: &mut ElectionFormat, runoff: &Contest, place: &Id) -> Result<bool, Error> {
+    let contest = format.contest_mut(&runoff.id)?;
+    contest.list_constituencies(runoff);
+    contest.constituency.retain(|own| !is(&own.id, place));
+    let is_there = |own: Option<&Spanned<String>>| own.is_some_and(|own| is(own, place));
+    format.decision.retain(|own| !(is(&own.contest, &runoff.id) && is_there(own.constituency.as_ref())));
+    Ok(format.sources(&runoff.id).into_iter().all(|source| {
+        source.skip_totals();
+        let column = source.keys().constituency.clone();
+        column.is_some_and(|column| source.skip_rows(column.into_inner(), [place.to_string()].into_iter().collect()))
+    }))
 }
 
-fn covers(acceptance: &Table, finding: &Finding) -> bool {
-    let matches =
-        |key, id: Option<&Id>| get_str(acceptance, key).is_none_or(|stated| Some(stated) == id.map(Id::as_str));
-    get_str(acceptance, "code") == Some(&finding.code)
-        && matches("contest", finding.contest.as_ref())
-        && matches("station", finding.station.as_ref())
+impl Plan {
+    /// Recounts after replacing the acceptances of findings that are gone with notices.
+    pub(super) fn count_corrected(&mut self, request: &Request) -> Result<Loaded, Error> {
+        let accepted = std::mem::take(&mut self.draft.format.acceptance);
+        self.write_text()?;
+        let findings = self.recount(request).map(|loaded| loaded.findings);
+        for acceptance in accepted {
+            let matches = |stated: &Option<Spanned<String>>, id: &Option<Id>| {
+                stated.as_ref().is_none_or(|stated| id.as_ref().is_some_and(|id| is(stated, id)))
+            };
+            let AcceptanceFormat { code, contest, station, .. } = &acceptance;
+            let covers = |finding: &Finding| {
+                *code.get_ref() == finding.code
+                    && matches(contest, &finding.contest)
+                    && matches(station, &finding.station)
+            };
+            if findings.as_ref().is_ok_and(|findings| !findings.iter().any(covers)) {
+                let about =
+                    [code].into_iter().chain(station).map(|key| key.get_ref().as_str()).collect::<Vec<_>>().join(", ");
+                self.draft.format.add_notice(&msg!("acceptance-obsolete", about));
+            } else {
+                self.draft.format.acceptance.push(acceptance);
+            }
+        }
+        self.write_text()?;
+        self.recount(request)
+    }
 }

@@ -1,22 +1,17 @@
 //! Applies `--others`, `--threshold-in` and `--list-threshold`.
 
 use saylau_i18n::message::msg;
-use saylau_ingest::Loaded;
 use saylau_ingest::import::{Argument, ImportError, words};
-use saylau_manifest::manifest::ThresholdFormat;
+use saylau_manifest::manifest::unspanned;
 use saylau_manifest::threshold;
 use saylau_sources::nearest::did_you_mean;
 use saylau_tally::election::{BallotOption, Contest, ContestKind, Role};
 use saylau_tally::rules::CustomRule;
-use saylau_tally::text::Id;
-use saylau_tally::{ListSettings, Threshold, ThresholdIn};
-use toml_edit::{InlineTable, Item, Table, value};
 
 use super::Editor;
-use super::text::{ElectionText, get_table_mut, push_unique, section, serialized};
 use crate::contests::{all_options, option_name};
 use crate::names::names_match;
-use crate::request::{law_format, option_error};
+use crate::request::option_error;
 
 impl Editor<'_> {
     /// Applies `--others` to the first rounds or, if `runoffs` is set, to the runoffs that have the name. It is an
@@ -33,7 +28,7 @@ impl Editor<'_> {
             // An option that `others` has renamed is already listed in the text.
             for (contest, option) in found {
                 if !contest.lists.other_names().any(|other| other == option_name(option)) {
-                    push_unique(self.text_mut()?.contest(&contest.id), "others", option_name(option));
+                    self.contest_mut(&contest.id)?.others.push(unspanned(option_name(option).to_owned()));
                 }
             }
         }
@@ -54,7 +49,7 @@ impl Editor<'_> {
         }
         if let Some(threshold_in) = details.threshold_in {
             for contest in &contests {
-                set_threshold_in(self.text_mut()?.contest(&contest.id), threshold_in);
+                self.contest_mut(&contest.id)?.set_threshold_in(threshold_in);
             }
         }
         for (given, share) in &details.list_thresholds {
@@ -69,7 +64,7 @@ impl Editor<'_> {
                 ));
             }
             for (contest, list) in found {
-                set_threshold(self.text_mut()?.contest(&contest.id), option_name(list), *share);
+                self.contest_mut(&contest.id)?.set_threshold(option_name(list), *share);
             }
         }
         Ok(())
@@ -95,49 +90,4 @@ fn unknown_name_error(argument: &Argument, given: &str, contests: &[Contest]) ->
     let options = contests.iter().flat_map(all_options);
     let meant = did_you_mean(given, options.filter(|option| option.role == Role::Contender).map(option_name));
     option_error(&argument.to_string(), msg!("name-matches-no-option", meant))
-}
-
-fn set_threshold_in(contest: &mut Table, threshold_in: ThresholdIn) {
-    get_table_mut(contest, "rule").and_then(|rule| rule.insert("threshold_in", value(threshold_in.name())));
-}
-
-fn set_threshold(contest: &mut Table, list: &str, share: Threshold) {
-    let all =
-        get_table_mut(contest, "rule").map(|rule| rule.entry("list_threshold").or_insert(value(InlineTable::new())));
-    if let (Some(all), Some(threshold)) =
-        (all.and_then(Item::as_table_like_mut), serialized(&ThresholdFormat::from(share)))
-    {
-        all.insert(list, threshold);
-    }
-}
-
-impl ElectionText {
-    /// Adds `settings` to those of a contest.
-    pub(super) fn add_list_settings(&mut self, contest: &Id, settings: &ListSettings) {
-        let table = self.contest(contest);
-        for name in settings.other_names() {
-            push_unique(table, "others", name);
-        }
-        settings.list_thresholds().for_each(|(list, threshold)| set_threshold(table, list, threshold));
-        if settings.is_national() {
-            set_threshold_in(table, ThresholdIn::Nation);
-        }
-    }
-}
-
-/// Copies the law and each contest's list settings from `loaded` into the text of an `election.toml`, and returns the
-/// new text.
-///
-/// # Errors
-///
-/// Returns an error if `toml` is not valid TOML.
-pub fn copy_settings(toml: &str, loaded: &Loaded) -> Result<String, ImportError> {
-    let mut text = ElectionText::parse(toml)?;
-    text.append(&section(|manifest| {
-        manifest.law = law_format(loaded.election.named_edition(), loaded.election.quorum());
-    }))?;
-    for contest in &loaded.election.contests {
-        text.add_list_settings(&contest.id, &contest.lists);
-    }
-    Ok(text.to_string())
 }

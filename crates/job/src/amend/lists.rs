@@ -4,15 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_i18n::message::{Message, msg};
 use saylau_ingest::import::{ImportError, words};
+use saylau_manifest::manifest::unspanned;
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_tally::election::{BallotOption, Constituency, Contest, Role};
-use saylau_tally::law::deputies::Seating;
+use saylau_tally::law::deputies::{PartyList, Seating};
 use saylau_tally::sort::CompactSort;
-use saylau_tally::text::{Id, is_control};
-use toml_edit::{Array, Table, value};
+use saylau_tally::text::is_control;
 
 use super::Editor;
-use super::text::get_str;
 use crate::contests::option_name;
 use crate::names::{match_key, matches_name, quoted_names};
 use crate::request::option_error;
@@ -53,18 +52,22 @@ impl Editor<'_> {
         for (index, rows) in table.rows_by_list(&known)? {
             let (contest, paper, list) = known[index];
             let seating = self.edition().seating(&contest.kind);
-            let keys = [("contest", &contest.id), ("constituency", &paper.id), ("option", &list.id)];
-            let mut entry = Table::from_iter(keys.map(|(key, id)| (key, id.as_str())));
-            entry.insert("names", value(table.names(&rows)?));
-            entry.insert("chosen", value(table.chosen(&rows, seating)?));
-            let (all, nation) = (self.text_mut()?.tables("list"), Id::nation());
-            let is_same_list = |other: &&mut Table| {
-                keys.iter().all(|(key, id)| get_str(other, key).unwrap_or(nation.as_str()) == id.as_str())
+            let (contest, constituency, option) = (contest.id.clone(), paper.id.clone(), list.id.clone());
+            let entry = PartyList {
+                contest,
+                constituency,
+                option,
+                names: table.names(&rows)?,
+                chosen: table.chosen(&rows, seating)?,
             };
-            let earlier = all.iter_mut().find(is_same_list);
-            match earlier {
-                Some(earlier) => earlier.extend(entry),
-                None => all.push(entry),
+            let all = &mut self.format().list;
+            let is_same = |other: &&mut PartyList| {
+                (&other.contest, &other.constituency, &other.option)
+                    == (&entry.contest, &entry.constituency, &entry.option)
+            };
+            match all.iter_mut().map(toml::Spanned::get_mut).find(is_same) {
+                Some(earlier) => *earlier = entry,
+                None => all.push(unspanned(entry)),
             }
         }
         Ok(())
@@ -132,27 +135,27 @@ impl ListsTable {
         }
     }
 
-    fn names(&self, rows: &[usize]) -> Result<Array, Error> {
+    fn names(&self, rows: &[usize]) -> Result<Vec<String>, Error> {
         let mut seen = BTreeSet::new();
         let name = |row: &usize| match self.source.rows[*row][self.name].as_str() {
             name if name.is_empty() || name.contains(';') || name.contains(is_control) => {
                 Err(self.row_error(*row, msg!("candidate-name-invalid")))
             }
             name if !seen.insert(match_key(name)) => Err(self.row_error(*row, msg!("candidate-listed-twice", name))),
-            name => Ok(name),
+            name => Ok(name.to_owned()),
         };
         rows.iter().map(name).collect()
     }
 
-    fn chosen(&self, rows: &[usize], seating: Seating) -> Result<Array, Error> {
-        let mut chosen = Array::new();
-        for (row, position) in rows.iter().zip(1_i64..) {
+    fn chosen(&self, rows: &[usize], seating: Seating) -> Result<BTreeSet<usize>, Error> {
+        let mut chosen = BTreeSet::new();
+        for (row, position) in rows.iter().zip(1..) {
             match self.chosen.map_or(Some(false), |index| is_marked(&self.source.rows[*row][index])) {
                 None => return Err(self.row_error(*row, msg!("hint-mark-chosen"))),
                 Some(true) if seating == Seating::ListOrder => {
                     return Err(self.row_error(*row, msg!("list-order-decides")));
                 }
-                Some(true) => chosen.push(position),
+                Some(true) => chosen.extend([position]),
                 Some(false) => {}
             }
         }

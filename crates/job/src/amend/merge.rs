@@ -1,73 +1,68 @@
 //! Merges separately imported files into an election.
 
-use saylau_ingest::import::ImportError;
-use saylau_tally::text::Id;
-use toml_edit::{InlineTable, Table, value};
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::Path;
 
-use super::text::{ElectionText, column_key, get_table_mut, is_totals_source, items};
-use super::{Editor, is_same_file};
+use saylau_manifest::manifest::ReadingFormat;
+use saylau_sources::input::InputPath;
+
+use super::format::extend_unique;
+use super::{Editor, canonical};
+use crate::names::unused_name;
 use crate::plan::Plan;
 
 impl Editor<'_> {
-    /// Merges the plan `other`, with its edited `text`, into this election. New files go into a subfolder named after
-    /// `folder`.
-    pub(super) fn merge_plan(&mut self, other: Plan, mut text: ElectionText, folder: &str) -> Result<(), ImportError> {
+    /// Merges the plan `other` into this election. New files go into a subfolder named after `folder`. With `shares`, a
+    /// file that the election has already is not copied again.
+    pub(super) fn merge_plan(&mut self, mut other: Plan, folder: &str, shares: bool) {
         let folder = self.choose_subfolder(&other, folder);
-        // The whole election has a single register of stations.
-        let register =
-            text.root().get("register").and_then(|register| register.get("file")?.as_str()).map(str::to_owned);
-        let mut shared = Vec::new();
-        for (path, name) in other.files.into_iter().filter(|(_, name)| Some(name) != register.as_ref()) {
-            match self.plan.files.iter().find(|(known, _)| is_same_file(known, &path)) {
-                Some((_, known)) => shared.push((name, known.clone())),
-                None => self.plan.files.push((path, format!("{folder}/{name}"))),
-            }
-        }
-        text.rename_files(|name| {
-            let known = shared.iter().find(|(other, _)| other == name).map(|(_, known)| known.clone());
-            known.or_else(|| Some(format!("{folder}/{name}")))
-        });
-        self.text_mut()?.merge(text)?;
-        if other.names_voters {
-            self.text_mut()?.root().insert("names_voters", value(true));
-        }
+        let known: BTreeMap<InputPath, &String> = if shares {
+            self.plan.files.iter().map(|(path, name)| (canonical(path), name)).collect()
+        } else {
+            BTreeMap::new()
+        };
+        let stored_names: BTreeMap<String, String> = other
+            .files
+            .extract_if(.., |(path, _)| known.contains_key(&canonical(path)))
+            .map(|(path, name)| (name, known[&canonical(&path)].clone()))
+            .collect();
+        other.rename_files(|name| Some(stored_names.get(name).cloned().unwrap_or_else(|| format!("{folder}/{name}"))));
+        self.plan.files.extend(other.files);
         self.plan.reading.tables.extend(other.reading.tables);
         self.plan.reading.notes.extend(other.reading.notes);
-        Ok(())
+
+        let (format, added) = (self.format(), other.draft.format);
+        format.names_voters |= other.names_voters;
+        extend_unique(&mut format.confirmed, added.confirmed);
+        format.contest.extend(added.contest);
+        format.source.extend(added.source);
+        // The election's contests already record whether their ballot papers were explicit.
+        format.reading.extend(added.reading.into_iter().map(|reading| ReadingFormat { ballot_paper: None, ..reading }));
+        // Both parts are usually read the same way, and the result need not say so twice.
+        extend_unique(&mut format.assumption, added.assumption);
+        extend_unique(&mut format.warning, added.warning);
     }
-}
 
-impl ElectionText {
-    /// Changes the ID of a contest, and the references to it in its sources.
-    pub(super) fn rename_contest(&mut self, old: &Id, new: &str) {
-        let is_only_contest = self.tables("contest").len() == 1;
-        let mut copies = Vec::new();
-        for source in self.sources(old) {
-            if let Some(named) = get_table_mut(source, "contests") {
-                let matching = named.iter_mut().filter(|(_, id)| id.as_str() == Some(old.as_str()));
-                matching.for_each(|(_, id)| *id = value(new));
-            } else if is_only_contest || source.contains_key("contest") {
-                get_table_mut(source, "columns").and_then(|columns| columns.remove("contest"));
-                source.insert("contest", value(new));
-            } else {
-                copies.extend(restrict_to_contest(source, old, new));
-            }
-        }
-        if !copies.is_empty() {
-            self.tables("source").extend(copies);
-        }
-        self.contest(old).insert("id", value(new));
+    /// Chooses a subfolder named after `folder` for added files: a new one, or one with the copies that an interrupted
+    /// run left.
+    fn choose_subfolder(&mut self, added: &Plan, folder: &str) -> String {
+        let files = &mut self.plan.files;
+        let added: BTreeMap<&Path, &InputPath> =
+            added.files.iter().map(|(path, name)| (Path::new(name), path)).collect();
+        let counted: BTreeSet<&String> =
+            self.loaded.sources.iter().map(|source| &source.path).chain(&self.loaded.ignored).collect();
+        let is_leftover = |path: &InputPath, name: &Path| {
+            added.get(name).is_some_and(|same| same.sha256().ok() == path.sha256().ok())
+        };
+        let folder = unused_name(folder, |folder| {
+            files.iter().all(|(path, name)| {
+                Path::new(name)
+                    .strip_prefix(folder)
+                    .ok()
+                    .is_none_or(|own| !counted.contains(name) && is_leftover(path, own))
+            })
+        });
+        files.retain(|(_, name)| !Path::new(name).starts_with(&folder));
+        folder
     }
-}
-
-/// Copies a source whose columns name the contest, restricting it to the rows of `old` and assigning them to `new`.
-fn restrict_to_contest(source: &Table, old: &Id, new: &str) -> Option<Table> {
-    let mut copy = source.clone().into_inline_table().into_table();
-    let columns = items(Some(&get_table_mut(&mut copy, "columns")?.remove("contest")?.into_value().ok()?));
-
-    let cells = columns.iter().zip(old.as_str().splitn(columns.len(), '/'));
-    let kept: InlineTable = cells.map(|(column, cell)| Some((column_key(column)?, cell))).collect::<Option<_>>()?;
-    copy.remove("other_contests");
-    copy.extend([("contest", value(new)), (if is_totals_source(source) { "keep" } else { "where" }, value(kept))]);
-    Some(copy)
 }

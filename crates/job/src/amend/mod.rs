@@ -1,14 +1,15 @@
-//! Edits `election.toml` to add what the user supplies besides the votes: numbers of voters, facts about the
+//! Changes `election.toml` to add what the user supplies besides the votes: numbers of voters, facts about the
 //! candidates, a runoff, drawn lots.
 //!
-//! The same steps apply to a new draft, whether from ballots or totals, and to a stored election. Each step inspects
-//! the count, edits the text and triggers a recount.
+//! The same steps apply to a new draft and to a stored election. Each inspects the count and changes the typed
+//! election, which is counted again when a later step needs that.
 
 mod annulments;
 mod candidates;
 mod controls;
 mod corrections;
 mod decisions;
+pub(crate) mod format;
 pub(crate) mod lapsed;
 mod late;
 pub(crate) mod list_settings;
@@ -16,19 +17,19 @@ mod lists;
 pub(crate) mod lower_commissions;
 mod merge;
 mod part;
+mod remove;
 mod repeat_election;
 mod repeat_voting;
 mod runoff;
-pub(crate) mod text;
 mod voters;
 mod withdrawals;
 
 use std::path::Path;
 
-use saylau_i18n::message::msg;
+use saylau_i18n::message::{Message, msg};
 use saylau_ingest::Loaded;
-use saylau_ingest::import::{ImportError, Open, files};
-use saylau_manifest::manifest::unspanned;
+use saylau_ingest::import::{ImportError, paths};
+use saylau_manifest::manifest::{ContestFormat, ElectionFormat, unspanned};
 use saylau_sources::error::Error;
 use saylau_sources::input::InputPath;
 use saylau_tally::count::ContestCount;
@@ -36,9 +37,9 @@ use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::finding::{Code, Severity};
 use saylau_tally::law::{self, ContestResult, Edition, decide_election, keep_paths};
 use saylau_tally::replacement::EarlierResults;
-use toml_edit::value;
+use saylau_tally::text::Id;
 
-use self::text::{ElectionText, section};
+use self::format::{ElectionEdits, extend_unique};
 use crate::election_folder::TOML;
 use crate::plan::Plan;
 use crate::request::{Request, option_error};
@@ -46,11 +47,11 @@ use crate::request::{Request, option_error};
 /// An election being amended: its plan, the editable `election.toml` and the latest count.
 pub(crate) struct Editor<'r> {
     plan: Plan,
-    /// The parsed `election.toml`; `None` until the first edit, since most elections need none.
-    text: Option<ElectionText>,
-    /// The latest count. `is_stale` says whether the text has been edited since.
+    /// The latest count. `is_stale` says whether the election may have changed since.
     loaded: Loaded,
     is_stale: bool,
+    /// Whether to count again even if the text is unchanged, as after a change of the corrections.
+    needs_count: bool,
     request: &'r Request<'r>,
 }
 
@@ -59,7 +60,10 @@ impl<'r> Editor<'r> {
     pub(crate) fn amend(mut plan: Plan, request: &'r Request<'r>) -> Result<Plan, ImportError> {
         // A draft that cannot be counted yet is still written.
         if plan.count.is_err() && !request.has_amendments() {
-            plan.toml.extend(commission_section(request).filter(|_| !plan.is_stored));
+            if !plan.is_stored() {
+                plan.draft.format.commission = request.commission.clone().map(unspanned);
+                plan.write_text()?;
+            }
             return Ok(plan);
         }
         // The folder's corrections table may already contain these corrections.
@@ -67,9 +71,12 @@ impl<'r> Editor<'r> {
             plan.count = plan.count_corrected(request);
         }
         let loaded = plan.take_count()?;
-        let mut editor = Self { plan, text: None, loaded, is_stale: false, request };
-        editor.apply_confirmations()?;
-        editor.apply_commission()?;
+        let mut editor = Self { plan, loaded, is_stale: false, needs_count: false, request };
+        extend_unique(&mut editor.format().confirmed, request.reading.confirmed.iter().cloned());
+        if let Some(commission) = &request.commission {
+            editor.format().commission = Some(unspanned(commission.clone()));
+        }
+        editor.apply_removals()?;
         editor.apply_results()?;
         editor.apply_late_files()?;
         editor.apply_amends_constitution()?;
@@ -93,38 +100,36 @@ impl<'r> Editor<'r> {
         editor.apply_decisions()?;
         editor.add_unopposed_runoffs()?;
         editor.loaded()?;
-        let Self { mut plan, text, loaded, .. } = editor;
-        if let Some(text) = text {
-            plan.toml = text.to_string();
-        }
+        let Self { mut plan, loaded, .. } = editor;
         plan.names_voters |= loaded.secrecy.names_voters;
         plan.count = Ok(loaded);
         Ok(plan)
     }
 
-    /// Returns `election.toml` for editing, and marks the count as stale.
-    fn text_mut(&mut self) -> Result<&mut ElectionText, ImportError> {
+    /// Returns the election for a change.
+    fn format(&mut self) -> &mut ElectionFormat {
         self.is_stale = true;
-        let text = self.text.take().map_or_else(|| ElectionText::parse(&self.plan.toml), Ok)?;
-        Ok(self.text.insert(text))
+        &mut self.plan.draft.format
     }
 
-    /// Returns the current count, recomputed first if the text has been edited.
+    /// Returns a contest for a change.
+    fn contest_mut(&mut self, id: &Id) -> Result<&mut ContestFormat, Error> {
+        self.format().contest_mut(id)
+    }
+
+    /// Returns a contest as `election.toml` has it.
+    fn stated(&mut self, id: &Id) -> Result<&ContestFormat, Error> {
+        Ok(self.plan.draft.format.contest_mut(id)?)
+    }
+
+    /// Returns the current count, recomputed first if the election has changed.
     pub(crate) fn loaded(&mut self) -> Result<&Loaded, Error> {
-        if std::mem::take(&mut self.is_stale)
-            && let Some(toml) = self.countable_text()
-        {
-            self.loaded = self.plan.count_with(&toml, self.request)?;
+        if self.is_stale && (self.plan.write_text()? || self.needs_count) {
+            self.needs_count = true;
+            self.loaded = self.plan.recount(self.request)?;
         }
+        (self.is_stale, self.needs_count) = (false, false);
         Ok(&self.loaded)
-    }
-
-    /// Returns the edited text in a form that can be counted, with a placeholder for a missing date. Returns `None` if
-    /// the text is unedited or lacks another setting that a count needs.
-    fn countable_text(&self) -> Option<String> {
-        let (open, text) = (&self.plan.open, self.text.as_ref()?.to_string());
-        let placeholder = open.contains(&Open::Date).then(|| format!("date = {}\n", self.loaded.election.date));
-        open.iter().all(|open| matches!(open, Open::Date | Open::Rule)).then(|| placeholder.unwrap_or_default() + &text)
     }
 
     fn contests(&mut self) -> Result<Vec<Contest>, Error> {
@@ -157,11 +162,20 @@ impl<'r> Editor<'r> {
         Ok(kept.and_then(|()| decide_election(election, &sums, decisions, edition)))
     }
 
-    /// Writes the ballot options of each constituency of `contest` explicitly into the text.
-    fn write_options(&mut self, contest: &Contest) -> Result<(), ImportError> {
-        let has_gaps = has_gaps(&self.loaded);
-        self.text_mut()?.replace_options(contest, has_gaps);
+    /// Writes the ballot options of each constituency of `contest` explicitly. A missing figure then counts as no votes,
+    /// unless the protocols already have gaps that block certification.
+    fn write_options(&mut self, contest: &Contest) -> Result<(), Error> {
+        self.contest_mut(&contest.id)?.write_options(contest);
+        if !has_gaps(&self.loaded) {
+            self.format().count_missing_as_zero(&contest.id, false);
+        }
         Ok(())
+    }
+
+    /// Makes the result repeat an assumption.
+    fn assume(&mut self, assumption: &Message) {
+        self.is_stale = true;
+        self.plan.draft.assume(assumption);
     }
 
     /// Adds a file to those that go into the election folder, and returns its name there.
@@ -177,32 +191,7 @@ impl<'r> Editor<'r> {
     /// Returns a name based on `path` that no file in the election folder has.
     fn unused_file_name(&self, path: &Path) -> String {
         let names = self.plan.files.iter().map(|(_, name)| name.to_lowercase());
-        files::free(&mut names.chain([TOML.to_owned()]).collect(), None, path)
-    }
-
-    /// Appends the values of `--confirm` to `confirmed`, unless they are there already.
-    fn apply_confirmations(&mut self) -> Result<(), ImportError> {
-        let confirmed = &self.request.reading.confirmed;
-        if confirmed.is_empty() {
-            return Ok(());
-        }
-        let mut text = ElectionText::parse(&self.plan.toml)?;
-        if text.confirm(confirmed.iter().map(String::as_str)) {
-            (self.text, self.is_stale) = (Some(text), true);
-        }
-        Ok(())
-    }
-
-    /// Replaces the commission with that of the request, unless they are equal.
-    fn apply_commission(&mut self) -> Result<(), ImportError> {
-        let Some(new) = commission_section(self.request) else { return Ok(()) };
-        let commission = |toml: &str| toml.parse::<toml::Table>().ok()?.remove("commission");
-        if commission(&self.plan.toml) != commission(&new) {
-            let text = self.text_mut()?;
-            text.root().remove("commission");
-            text.append(&new)?;
-        }
-        Ok(())
+        paths::free(&mut names.chain([TOML.to_owned()]).collect(), None, path)
     }
 
     /// Applies `--amends-constitution` to the referendum questions.
@@ -218,7 +207,7 @@ impl<'r> Editor<'r> {
             return Err(option_error("--amends-constitution", msg!("amendment-needs-referendum")));
         }
         for question in questions {
-            self.text_mut()?.contest(&question.id).insert("amends_constitution", value(amends));
+            self.contest_mut(&question.id)?.amends_constitution = Some(unspanned(amends));
         }
         Ok(())
     }
@@ -233,15 +222,11 @@ impl Plan {
         earlier: &EarlierResults,
         request: &Request,
     ) -> Result<Loaded, ImportError> {
-        let mut text = ElectionText::parse(&self.toml)?;
-        match replaces {
-            Some(record) => text.root().insert("replaces", value(record)),
-            None => text.root().remove("replaces"),
-        };
-        text.root().remove("earlier");
-        text.append(&saylau_manifest::earlier_results_to_toml(earlier))?;
-        self.toml = text.to_string();
-        Ok(self.count_with(&self.toml, request)?)
+        let format = &mut self.draft.format;
+        (format.replaces, format.earlier) =
+            (replaces.map(|record| unspanned(record.to_owned())), Some(earlier.clone()));
+        self.write_text()?;
+        Ok(self.recount(request)?)
     }
 }
 
@@ -250,14 +235,11 @@ pub(crate) fn has_gaps(loaded: &Loaded) -> bool {
     loaded.findings.iter().any(|finding| finding.code == Code::CellEmpty && finding.severity == Severity::Blocking)
 }
 
-/// Returns the table `[commission]` for `--commission`.
-fn commission_section(request: &Request) -> Option<String> {
-    let commission = request.commission.clone()?;
-    Some(section(|manifest| manifest.commission = Some(unspanned(commission))))
+fn canonical(path: &InputPath) -> InputPath {
+    path.canonicalize().unwrap_or_else(|_| path.clone())
 }
 
 pub(crate) fn is_same_file(left: &InputPath, right: &InputPath) -> bool {
-    let canonical = |path: &InputPath| path.canonicalize().unwrap_or_else(|_| path.clone());
     canonical(left) == canonical(right)
 }
 

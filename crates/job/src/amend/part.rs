@@ -3,10 +3,9 @@
 use saylau_i18n::message::msg;
 use saylau_ingest::import::ImportError;
 use saylau_tally::text::{Language, is_control};
-use toml_edit::value;
 
 use super::Editor;
-use super::text::clear_assumed_constituencies;
+use super::format::plain;
 use crate::request::option_error;
 
 impl Editor<'_> {
@@ -28,12 +27,9 @@ impl Editor<'_> {
         if let Some(reason) = reason {
             return Err(option_error("--part", reason));
         }
-        let text = self.text_mut()?;
-        text.root().insert("part", value(part));
+        self.format().part = Some(plain(part));
         // A part is not expected to cover every constituency of the country.
-        for contest in &contests {
-            clear_assumed_constituencies(text.contest(&contest.id));
-        }
+        self.format().contest.iter_mut().for_each(|contest| contest.get_mut().expect_no_more_constituencies());
         Ok(())
     }
 }

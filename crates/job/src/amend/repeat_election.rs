@@ -4,17 +4,17 @@ use std::path::Path;
 
 use jiff::ToSpan;
 use saylau_i18n::message::msg;
-use saylau_ingest::checks::Check;
+use saylau_ingest::Check;
 use saylau_ingest::import::{Answer, Argument, ImportError};
+use saylau_manifest::manifest::{CompletesFormat, unspanned};
 use saylau_record::completion::Completed;
 use saylau_record::record::Record;
 use saylau_sources::folder::cannot_read;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::mapping::Meaning;
-use toml_edit::{Item, Table};
 
 use super::Editor;
-use super::text::{clear_assumed_constituencies, tables};
+use super::format::ElectionEdits;
 use crate::contests::is_divided;
 use crate::request::{ask, missing_date_error, option_error};
 use crate::signed_results::verified_record;
@@ -45,13 +45,11 @@ impl Editor<'_> {
             self.plan.files.push((path, name.clone()));
             name
         };
-        let mut table = Table::from_iter([("record", name)]);
-        table.extend(hierarchy.is_by_election.then_some(("by_election", true)));
-        let root = self.text_mut()?.root();
-        root.insert("completes", Item::Table(table));
+        let format = self.format();
+        format.completes = Some(CompletesFormat { record: unspanned(name), by_election: hierarchy.is_by_election });
         // The other constituencies do not vote, so they must not be reported as missing.
-        tables(root, "contest").iter_mut().for_each(clear_assumed_constituencies);
-        tables(root, "assumption").retain(|table| !super::late::is_single_vote_assumption(table));
+        format.contest.iter_mut().for_each(|contest| contest.get_mut().expect_no_more_constituencies());
+        format.forget_single_vote();
         Ok(())
     }
 
@@ -90,6 +88,7 @@ impl Editor<'_> {
             text,
             msg!("hint-correct-date-option"),
         )?;
-        self.text_mut()?.add_assumption(&msg!("repeat-election-postponed", last))
+        self.assume(&msg!("repeat-election-postponed", last));
+        Ok(())
     }
 }

@@ -4,15 +4,15 @@ use std::collections::BTreeSet;
 
 use jiff::civil::Date;
 use saylau_i18n::message::msg;
-use saylau_ingest::import::{ImportError, files};
+use saylau_ingest::import::{ImportError, paths};
+use saylau_manifest::Purpose;
 use saylau_tally::annulment::Annulment;
 use saylau_tally::count::StationCount;
 use saylau_tally::election::Contest;
 use saylau_tally::text::Id;
-use toml_edit::value;
 
 use super::Editor;
-use super::text::{day, get_str};
+use super::format::is;
 use crate::contests::counted_stations;
 use crate::names::quoted_names;
 use crate::pipes::buffer_pipes;
@@ -28,10 +28,10 @@ impl Editor<'_> {
         let decisions = self.request.decisions;
         let Some(date) = decisions.repeat_date else { return Ok(()) };
         let mut contests = self.contests()?;
-        let mut paths = files::expand(&buffer_pipes(&decisions.repeat_voting, &mut self.plan.piped)?)?;
+        let mut paths = paths::expand(&buffer_pipes(&decisions.repeat_voting, &mut self.plan.piped)?)?;
         // If the command is repeated, the election already has these files.
         if contests.iter().flat_map(|contest| &contest.annulments).any(|entry| entry.repeat_date == Some(date)) {
-            paths.retain(|path| !self.counts_file(path));
+            paths = self.uncounted(paths);
             if paths.is_empty() {
                 return Ok(());
             }
@@ -53,14 +53,13 @@ impl Editor<'_> {
                 self.set_repeat_date(contest, stations, date)?;
             }
         }
-        for source in addition.text.tables("source").iter_mut() {
+        for source in &mut addition.plan.draft.format.source {
             // A file that is used only for checking would be compared with the original vote.
-            if get_str(source, "use") == Some("check") {
+            if std::mem::replace(source.keys().purpose, Purpose::Repeat) == Purpose::Check {
                 return Err(option_error(OPTION, msg!("ballots-and-totals")));
             }
-            source.insert("use", value("repeat"));
         }
-        self.attach_sources(addition, &pairs, FOLDER)?;
+        self.attach_sources(addition.plan, &pairs, FOLDER, true);
         Ok(self.count_corrected()?)
     }
 
@@ -87,8 +86,8 @@ impl Editor<'_> {
         let is_received =
             |annulment: &Annulment| annulment.awaited_stations().any(|entry| received.contains(&entry.station));
         let direct = contest.annulments.iter().filter(|annulment| annulment.part.is_none());
-        let written = self.text_mut()?.tables("annulment").iter_mut();
-        let written = written.filter(|table| get_str(table, "contest") == Some(contest.id.as_str()));
+        let written =
+            self.format().annulment.iter_mut().map(toml::Spanned::get_mut).filter(|own| is(&own.contest, &contest.id));
         for (annulment, table) in direct.zip(written).filter(|(annulment, _)| is_received(annulment)) {
             if let Some(earlier) = annulment.repeat_date.filter(|earlier| *earlier != date) {
                 return Err(option_error(
@@ -96,7 +95,7 @@ impl Editor<'_> {
                     msg!("repeat-date-differs", place = annulment.place, earlier),
                 ));
             }
-            table.insert("repeat_date", day(date));
+            table.repeat_date = Some(saylau_manifest::manifest::date(date));
         }
         Ok(())
     }

@@ -1,33 +1,32 @@
 //! Adds a second round to an election, including any finalist who received no votes.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::path::Path;
 
 use jiff::civil::Date;
-use saylau_i18n::message::{Message, ToMessage, msg};
-use saylau_ingest::checks::Check;
-use saylau_ingest::import::{self, Answer, Argument, Candidate, DraftChoices, ImportError, Imported, files, words};
-use saylau_sources::input::InputPath;
+use saylau_i18n::message::{Message, msg};
+use saylau_ingest::import::{self, Answer, Argument, Candidate, DraftChoices, ImportError, Imported, paths, words};
+use saylau_ingest::{Check, Error};
+use saylau_manifest::manifest::{
+    Assumption, ContestFormat, DroppedOutFormat, ForContests, Name, RegisterColumnsFormat, RegisterFormat, date, day,
+    unspanned,
+};
 use saylau_sources::nearest::nearest;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
 use saylau_tally::outcome::Outcome;
 use saylau_tally::rules::CustomRule;
-use saylau_tally::text::{Id, Language};
+use saylau_tally::text::Id;
 use saylau_tally::{Kind, Rule};
-use toml_edit::{Array, Item, Table, value};
+use toml::Spanned;
 
+use super::format::{ElectionEdits, is, key};
 use super::late::Addition;
-use super::text::{
-    ElectionText, clear_assumed_constituencies, day, get_table_mut, has_values, is_totals_source, name, number,
-    strings, tables, translated, with_id,
-};
 use super::withdrawals::withdrawn_option;
 use super::{Editor, has_gaps, single};
 use crate::contests::{
     all_options, constituency_names, contests_share_candidates, counted_stations, has_all_candidates, is_divided,
     is_nationwide, is_second_round, option_name, runoffs_of, shares_candidates, unused_contest_id,
 };
-use crate::names::{area_key, names_match, quoted_names, unused_name};
+use crate::names::{area_key, names_match, quoted_names};
 use crate::plan::Plan;
 use crate::request::{ask, option_error, other_spelling_answer};
 
@@ -79,10 +78,9 @@ impl Editor<'_> {
             if kind_of_runoff(&contest).is_none() {
                 return Err(option_error("--round 2", msg!("second-round-needs-majority")));
             }
-            let table = self.text_mut()?.contest(&contest.id);
-            table.insert("round", number(2));
-            table.insert("title", name(|language| msg!("title-second-round").get(language).to_owned()));
-            clear_assumed_constituencies(table);
+            let format = self.contest_mut(&contest.id)?;
+            (format.round, format.title) = (Some(unspanned(2)), Some(import::name(&msg!("title-second-round"))));
+            format.expect_no_more_constituencies();
         }
         Ok(())
     }
@@ -90,14 +88,14 @@ impl Editor<'_> {
     /// Applies `--second-round` to a stored election, leaving out the files that it has already.
     pub(super) fn apply_later_runoff(&mut self) -> Result<(), ImportError> {
         let request = self.request;
-        if !self.plan.is_stored || request.details.second_round.is_empty() || self.plan.has_lower_commissions() {
+        if !self.plan.is_stored() || request.details.second_round.is_empty() || self.plan.has_lower_commissions() {
             return Ok(());
         }
         let contests = self.contests()?;
         let mut paths = request.without_side_tables(request.details.second_round.clone())?;
         if contests.iter().any(is_second_round) {
             let is_counted = |digest: String| self.loaded.sources.iter().any(|source| source.sha256 == digest);
-            paths = files::expand(&paths)?;
+            paths = paths::expand(&paths)?;
             paths.retain(|path| !path.sha256().is_ok_and(is_counted));
             if paths.is_empty() {
                 return Ok(());
@@ -112,7 +110,7 @@ impl Editor<'_> {
         let date = date.or(Some(self.loaded.election.date));
         let choices = DraftChoices { kind, rule, date, seats: None, ..request.choices.clone() };
         let paper = if request.details.candidates.is_some() { request.paper()? } else { first_round_paper(&contests) };
-        let earlier = self.earlier_readings(true)?;
+        let earlier = self.earlier_readings(true);
         let runoff_request = import::Request {
             choices,
             earlier: &earlier,
@@ -126,34 +124,26 @@ impl Editor<'_> {
             reading.columns.push(format!("contest={column}-{column}"));
             second = import::import(&import::Request { reading: &reading, ..runoff_request })?;
         }
-        self.add_runoff(second.into())
+        self.add_runoff(Addition::new(Plan::imported(second, request))?)
     }
 
-    /// Merges the plan `second` into this election as its second round.
-    fn add_runoff(&mut self, mut second: Plan) -> Result<(), ImportError> {
-        let (contests, loaded) = (self.contests()?, second.take_count()?);
-        let file = second.first_file();
-        let mut text = ElectionText::parse(&second.toml)?;
-        // The first round determines the ballot paper.
-        text.forget_ballot_paper_source();
-        for reading in text.tables("reading").iter_mut() {
-            reading.insert("runoff", value(true));
-        }
+    /// Merges separately imported files into this election as its second round.
+    fn add_runoff(&mut self, mut second: Addition) -> Result<(), ImportError> {
+        let (contests, incoming) = (self.contests()?, second.loaded.election.contests.to_vec());
+        second.format().reading.iter_mut().for_each(|reading| reading.runoff = true);
         let first_rounds: Vec<&Contest> = contests.iter().filter(|contest| may_have_runoff(contest)).collect();
         if first_rounds.is_empty() {
             let runoffs: Vec<Contest> = contests.iter().filter(|contest| is_second_round(contest)).cloned().collect();
-            let mut addition = Addition::new(second, text, loaded);
-            let pairs = self.match_contests(&mut addition, &runoffs)?;
-            return self.continue_runoffs(addition, &pairs);
+            let pairs = self.match_contests(&mut second, &runoffs)?;
+            return self.continue_runoffs(second, &pairs);
         }
         let mut existing = Vec::new();
-        for contest in &loaded.election.contests {
-            let first = first_round_of(contest, &first_rounds, loaded.election.contests.len())
-                .ok_or_else(|| ask(Check::Rounds, &file, msg!("runoff-contest-unmatched"), []))?;
-            let id = unused_contest_id(&format!("{}-2", first.id), &contests);
-            let places = text.use_first_round_ids(contest, first, &file, has_gaps(&loaded))?;
-            let runoffs = runoffs_of(&contests, &first.id);
-            let mut runoffs = runoffs.filter(|other| places.iter().any(|place| other.constituency(place).is_some()));
+        for contest in &incoming {
+            let first = first_round_of(contest, &first_rounds, incoming.len())
+                .ok_or_else(|| ask(Check::Rounds, &second.file, msg!("runoff-contest-unmatched"), []))?;
+            let renamed = second.use_first_round_ids(contest, first)?;
+            let mut runoffs = runoffs_of(&contests, &first.id)
+                .filter(|other| renamed.constituencies.iter().any(|paper| other.constituency(&paper.id).is_some()));
             if let Some(runoff) = runoffs.next() {
                 if runoffs.next().is_some() {
                     return Err(mixed_runoffs_error());
@@ -161,36 +151,46 @@ impl Editor<'_> {
                 existing.push((contest.id.clone(), runoff.id.clone()));
                 continue;
             }
-            let title = self.title_rounds(first, &contests)?;
-            let first_table = self.text_mut()?.contest(&first.id).clone();
-            let table = text.contest(&contest.id);
-            for key in ["kind", "level", "rule"] {
-                table.remove(key);
-                table.extend(
-                    first_table.get(key).cloned().and_then(|item| item.into_value().ok()).map(|item| (key, item)),
-                );
+            let runoff = self.new_runoff(first, &contests)?;
+            second.format().rename_contest(&contest.id, runoff.id.get_ref());
+            if let Some(RegisterFormat {
+                columns: RegisterColumnsFormat { constituency: Some(ForContests::Each(each)), .. },
+                ..
+            }) = &mut self.format().register
+            {
+                each.extend(each.get(&key(&first.id)).cloned().map(|column| (runoff.id.clone(), column)));
             }
-            table.extend([("round", number(2)), ("follows", value(first.id.as_str()))]);
-            table.extend(self.request.details.second_date.map(|date| ("date", day(date))));
-            table.insert("title", title);
-            table.insert("assumed", value(assumed_of_runoff(table)));
-            text.rename_contest(&contest.id, &id);
-            self.text_mut()?.extend_register(&first.id, &id);
+            let own = second.format().contest.iter_mut().map(Spanned::get_mut).find(|own| own.id == runoff.id);
+            let own = own.ok_or_else(|| Error::internal("a renamed contest is missing"))?;
+            let ContestFormat { title, kind, level, rule, round, follows, .. } = runoff;
+            *own = ContestFormat {
+                title,
+                kind,
+                level,
+                rule,
+                round,
+                follows,
+                date: self.request.details.second_date.map(date),
+                ..own.clone()
+            };
+            // The first round determines these.
+            own.assumed.retain(|entry| !matches!(entry, Assumption::BallotPaper | Assumption::Constituencies));
         }
-        if existing.len() == loaded.counts.len() {
-            let loaded = second.count_with(&text.to_string(), self.request)?;
-            return self.continue_runoffs(Addition::new(second, text, loaded), &existing);
+        if existing.len() == incoming.len() {
+            second.recount(self.request)?;
+            return self.continue_runoffs(second, &existing);
         }
         if !existing.is_empty() {
             return Err(mixed_runoffs_error());
         }
         // Each contest now has its own source. The shared source is kept only to report rows that belong to no contest.
-        if loaded.set_aside.is_empty() {
-            text.tables("source").retain(|source| !is_totals_source(source) || source.contains_key("contest"));
+        if second.loaded.set_aside.is_empty() {
+            second.format().source.retain_mut(|source| source.has_ballots() || source.keys().contest.is_some());
         }
         self.plan.lacks_second_date = self.request.details.second_date.is_none();
         self.plan.adds_votes = true;
-        self.merge_plan(second, text, FOLDER)
+        self.merge_plan(second.plan, FOLDER, true);
+        Ok(())
     }
 
     /// Adds late files to existing runoffs. `pairs` maps each contest of the files to its runoff.
@@ -204,8 +204,8 @@ impl Editor<'_> {
 
     /// Returns the day of a runoff, if `election.toml` states it.
     fn day_of(&self, runoff: &Id) -> Option<Date> {
-        let mut text = ElectionText::parse(&self.plan.toml).ok()?;
-        text.contest(runoff).get("date")?.as_datetime()?.to_string().parse().ok()
+        let mut contests = self.plan.draft.format.contest.iter().map(Spanned::get_ref);
+        day(contests.find(|contest| is(&contest.id, runoff))?.date.as_ref()?)
     }
 
     /// Adds a runoff without files for each constituency where withdrawals leave one candidate, whom the law elects.
@@ -223,67 +223,51 @@ impl Editor<'_> {
                     continue;
                 }
                 let Some(mut paper) = first.constituency(&place).cloned() else { continue };
-                let dropped_out = tables(self.text_mut()?.contest(&first.id), "dropped_out");
+                let dropped_out = &self.stated(&first.id)?.dropped_out;
                 paper.options.retain(|option| {
-                    let keys = [("constituency", place.as_str()), ("option", option.id.as_str())];
-                    between.contains(&option.id) && !dropped_out.iter().any(|table| has_values(table, &keys))
+                    between.contains(&option.id)
+                        && !dropped_out
+                            .contains(&DroppedOutFormat { constituency: key(&place), option: key(&option.id) })
                 });
                 if paper.options.len() == 1 {
-                    self.add_unopposed_runoff(first, paper, &contests)?;
+                    let mut runoff = self.new_runoff(first, &contests)?;
+                    runoff.write_options(&Contest {
+                        constituencies: vec![Constituency { entitled: None, seats: None, ..paper }].into(),
+                        ..first.clone()
+                    });
+                    self.format().contest.push(unspanned(runoff));
                 }
             }
         }
         Ok(())
     }
 
-    fn add_unopposed_runoff(
-        &mut self,
-        first: &Contest,
-        paper: Constituency,
-        contests: &[Contest],
-    ) -> Result<(), ImportError> {
-        let id = unused_contest_id(&format!("{}-2", first.id), contests);
-        let id = Id::new(id).map_err(|error| ImportError::Usage(error.to_message()))?;
-        let title = self.title_rounds(first, contests)?;
-        let text = self.text_mut()?;
-        let first_table = text.contest(&first.id).clone();
-        let table = text.contest(&id);
-        table.extend(["kind", "level"].into_iter().filter_map(|key| Some((key, first_table.get(key)?.clone()))));
-        table.extend([("round", number(2)), ("follows", value(first.id.as_str())), ("title", title)]);
-        if paper.id != Id::nation() {
-            with_id(tables(table, "constituency"), &paper.id).insert("name", translated(&paper.name));
-        }
-        text.write_options(&Contest { id, constituencies: vec![paper].into(), ..first.clone() });
-        Ok(())
-    }
-
-    /// Titles `first` as the first round, unless an earlier runoff has already done so. Returns the title of the new
-    /// runoff.
-    fn title_rounds(&mut self, first: &Contest, contests: &[Contest]) -> Result<Item, ImportError> {
-        if let Some(earlier) = runoffs_of(contests, &first.id).next() {
-            return Ok(translated(&earlier.title));
-        }
-        self.text_mut()?
-            .contest(&first.id)
-            .insert("title", round_title(first, &msg!("title-first-round"), contests.len()));
-        Ok(round_title(first, &msg!("title-second-round"), contests.len()))
-    }
-
-    /// Chooses a subfolder named after `folder` for added files: a new one, or one with the copies that an interrupted
-    /// run left.
-    pub(super) fn choose_subfolder(&mut self, added: &Plan, folder: &str) -> String {
-        let files = &mut self.plan.files;
-        let is_leftover = |path: &InputPath, name: &Path| {
-            let same = added.files.iter().find(|(_, other)| name == Path::new(other));
-            same.is_some_and(|(same, _)| same.sha256().ok() == path.sha256().ok())
+    /// Returns a runoff of `first` without ballot papers. Titles `first` as the first round, unless it has another runoff.
+    fn new_runoff(&mut self, first: &Contest, contests: &[Contest]) -> Result<ContestFormat, Error> {
+        let titled = |round: Message| {
+            let title = Message::in_each_language(|language| first.title.get(language).to_owned());
+            Some(import::name(&if contests.len() == 1 {
+                round
+            } else {
+                msg!("joined-by-stop", first = title, second = round)
+            }))
         };
-        let folder = unused_name(folder, |folder| {
-            files.iter().all(|(path, name)| {
-                Path::new(name).strip_prefix(folder).ok().is_none_or(|name| is_leftover(path, name))
-            })
-        });
-        files.retain(|(_, name)| !Path::new(name).starts_with(&folder));
-        folder
+        let format = self.contest_mut(&first.id)?;
+        let title = if let Some(earlier) = runoffs_of(contests, &first.id).next() {
+            Some(unspanned(Name(earlier.title.clone())))
+        } else {
+            format.title = titled(msg!("title-first-round"));
+            titled(msg!("title-second-round"))
+        };
+        let id = unused_contest_id(&format!("{}-2", first.id), contests);
+        Ok(ContestFormat {
+            title,
+            level: format.level.clone(),
+            rule: format.rule.clone(),
+            round: Some(unspanned(2)),
+            follows: Some(key(&first.id)),
+            ..ContestFormat::new(id, *format.kind.get_ref())
+        })
     }
 
     fn has_votes(&self, contest: &Id, place: &Id, option: &Id) -> bool {
@@ -343,11 +327,9 @@ impl Editor<'_> {
         if missing.is_empty() {
             return Ok(());
         }
-        self.text_mut()?.add_assumption(&msg!(
-            "assumed-no-runoff-votes",
-            names = names(&missing),
-            options = Argument::typed(&withdrawn)
-        ))
+        self.format().count_missing_as_zero(contest, true);
+        self.assume(&msg!("assumed-no-runoff-votes", names = names(&missing), options = Argument::typed(&withdrawn)));
+        Ok(())
     }
 }
 
@@ -369,21 +351,6 @@ fn mixed_runoffs_error() -> ImportError {
     option_error("--second-round", msg!("runoffs-added-separately"))
 }
 
-/// Returns the title of a round: the name of the `round`, prefixed by the contest's title if there are several
-/// `contests`.
-fn round_title(first: &Contest, round: &Message, contests: usize) -> Item {
-    name(|language: Language| match contests {
-        1 => round.get(language).to_owned(),
-        _ => format!("{}. {}", first.title.get(language), round.get(language)),
-    })
-}
-
-/// Returns the `assumed` entries of a runoff, except the constituencies and ballot paper, which the first round
-/// determines.
-fn assumed_of_runoff(contest: &Table) -> Array {
-    strings(contest, "assumed").filter(|entry| !["ballot-paper", "constituencies"].contains(entry)).collect()
-}
-
 /// Finds the first-round contest that `second` follows: the only one, the one with its candidates, or the one with its
 /// ID. `runoff_count` is the number of second-round contests.
 fn first_round_of<'f>(second: &Contest, first_rounds: &[&'f Contest], runoff_count: usize) -> Option<&'f Contest> {
@@ -398,30 +365,26 @@ fn first_round_of<'f>(second: &Contest, first_rounds: &[&'f Contest], runoff_cou
         .or_else(|| single(first_rounds().filter(|first| first.constituencies.iter().any(has_all))))
 }
 
-impl ElectionText {
-    /// Renames the constituencies and candidates of the `second` round to the IDs that they have in the `first`.
-    /// Returns the constituencies.
-    fn use_first_round_ids(
-        &mut self,
-        second: &Contest,
-        first: &Contest,
-        file: &str,
-        has_gaps: bool,
-    ) -> Result<Vec<Id>, ImportError> {
-        let (mut renamed, mut ids, mut places) = (second.clone(), BTreeMap::new(), Vec::new());
+impl Addition {
+    /// Gives the constituencies and candidates of the `second` round the IDs that they have in the `first`, and returns it
+    /// with these.
+    fn use_first_round_ids(&mut self, second: &Contest, first: &Contest) -> Result<Contest, ImportError> {
+        let (mut renamed, mut ids, mut is_unmapped) = (second.clone(), BTreeMap::new(), false);
         for paper in &mut renamed.constituencies {
-            let earlier =
-                first_round_constituency(paper, first, second.constituencies.len() == 1).ok_or_else(|| {
-                    let reason =
-                        msg!("runoff-constituency-unknown", constituency = paper.id, known = constituency_names(first));
-                    ask(Check::Rounds, file, reason, [])
-                })?;
+            let earlier = first_round_constituency(paper, first, !is_divided(second)).ok_or_else(|| {
+                ask(
+                    Check::Rounds,
+                    &self.file,
+                    msg!("runoff-constituency-unknown", constituency = paper.id, known = constituency_names(first)),
+                    [],
+                )
+            })?;
             for option in &mut paper.options {
-                let is_same_option = |other: &&BallotOption| {
+                let is_same = |other: &&BallotOption| {
                     names_match(option_name(other), option_name(option))
                         || (other.role, option.role) == (Role::AgainstAll, Role::AgainstAll)
                 };
-                match earlier.options.iter().find(is_same_option) {
+                match earlier.options.iter().find(is_same) {
                     Some(known) => {
                         ids.insert(option.id.to_string(), known.id.to_string());
                         *option = BallotOption {
@@ -430,52 +393,29 @@ impl ElectionText {
                         };
                     }
                     None if option.role != Role::Contender => {}
-                    None => return Err(unknown_candidate_error(option_name(option), earlier, file)),
+                    None => return Err(unknown_candidate_error(option_name(option), earlier, &self.file)),
                 }
             }
-            places.push((paper.id.clone(), earlier));
+            // No row needs to name the only constituency.
+            is_unmapped |= paper.id != earlier.id;
+            (paper.id, paper.name, paper.entitled) =
+                (earlier.id.clone(), earlier.name.clone(), paper.entitled.or(earlier.entitled));
         }
-        self.replace_options(&renamed, has_gaps);
+        renamed.constituencies = renamed.constituencies.to_vec().into();
         ids.retain(|old, new| old != new);
-        self.sources(&second.id).for_each(|source| rename_options(source, &ids));
-        let constituencies = places.iter().map(|(_, earlier)| earlier.id.clone()).collect();
-        for (id, earlier) in places {
-            let table = self.constituency(second, &id);
-            if !table.contains_key("entitled") {
-                table.extend(earlier.entitled.map(|entitled| ("entitled", number(entitled))));
-            }
-            if id != earlier.id {
-                self.rename_only_constituency(second, &id, &earlier.id);
-            }
+        let (has_gaps, format) = (has_gaps(&self.loaded), self.format());
+        for source in format.sources(&second.id) {
+            source.rename_options(&ids);
+            source.keys().constituency.take_if(|_| is_unmapped);
         }
-        Ok(constituencies)
-    }
-
-    /// Renames a contest's only constituency and unmaps the constituency column, since no row needs to name it.
-    fn rename_only_constituency(&mut self, contest: &Contest, old: &Id, new: &Id) {
-        self.unmap_constituencies(&contest.id);
-        let table = self.contest(&contest.id);
-        if *old == Id::nation() {
-            let mut entry = Table::from_iter([("id", value(new.as_str()))]);
-            entry.extend(["entitled", "option"].into_iter().filter_map(|key| Some((key, table.remove(key)?))));
-            tables(table, "constituency").push(entry);
-        } else if *new == Id::nation() {
-            let entry = std::mem::take(tables(table, "constituency")).into_iter().flatten();
-            table.extend(entry.filter(|(key, _)| ["entitled", "option"].contains(&key.as_str())));
-        } else {
-            self.constituency(contest, old).insert("id", value(new.as_str()));
+        if !has_gaps {
+            format.count_missing_as_zero(&second.id, false);
         }
-    }
-
-    /// Makes the register assign stations to constituencies in the contest `second` as it does in `first`.
-    fn extend_register(&mut self, first: &Id, second: &str) {
-        let columns = get_table_mut(self.root(), "register").and_then(|register| register.get_mut("columns"));
-        if let Some(each) =
-            columns.and_then(|columns| columns.as_table_like_mut()?.get_mut("constituency")?.as_table_like_mut())
-            && let Some(column) = each.get(first.as_str()).cloned()
-        {
-            each.insert(second, column);
-        }
+        let own = format.contest_mut(&second.id)?;
+        (own.constituency, own.constituencies) = (Vec::new(), None);
+        own.write_options(&renamed);
+        own.entitled = renamed.constituency(&Id::nation()).and_then(|paper| paper.entitled).map(unspanned);
+        Ok(renamed)
     }
 }
 
@@ -511,29 +451,4 @@ pub(super) fn name_answers(written: &str, paper: &Constituency) -> [Answer; 2] {
 fn unknown_candidate_error(written: &str, earlier: &Constituency, file: &str) -> ImportError {
     let names = quoted_names(earlier.options.iter().map(option_name));
     ask(Check::ChoiceUnknown, file, msg!("ask-unknown-runoff-name", written, names), name_answers(written, earlier))
-}
-
-/// Rewrites the option IDs in a `[[source]]` table. `ids` maps old IDs to new ones.
-pub(super) fn rename_options(source: &mut Table, ids: &BTreeMap<String, String>) {
-    let mut in_cells: BTreeSet<&String> = ids.keys().collect();
-    for key in ["figures", "options"] {
-        let Some(columns) = get_table_mut(source, key) else { continue };
-        let moved: Vec<_> = ids.iter().filter_map(|(old, new)| Some((old, new, columns.remove(old)?))).collect();
-        for (old, new, column) in moved {
-            in_cells.remove(old);
-            columns.insert(new, column);
-        }
-    }
-    if !in_cells.is_empty() {
-        source.entry("choices").or_insert(Item::Table(Table::new()));
-    }
-    let Some(spellings) = get_table_mut(source, "choices") else { return };
-    for (_, id) in spellings.iter_mut() {
-        if let Some(new) = id.as_str().and_then(|old| ids.get(old)) {
-            *id = value(new);
-        }
-    }
-    for old in in_cells {
-        spellings.entry(old).or_insert(value(&ids[old]));
-    }
 }

@@ -6,17 +6,16 @@ mod table;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_i18n::message::{Message, msg};
-use saylau_ingest::ballots_cast;
-use saylau_ingest::checks::Check;
 use saylau_ingest::import::{ImportError, Question, Role, joined};
+use saylau_ingest::{Check, ballots_cast};
+use saylau_manifest::manifest::{ColumnName, ForContests, OneOrMany, RegisterColumnsFormat, unspanned};
 use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::text::Id;
-use toml_edit::{Array, InlineTable, Item, Table, value};
 
 use self::table::{VoterCounts, VoterTable};
 use super::Editor;
-use super::text::{column_position, number_entries};
+use super::format::key;
 use crate::contests::{is_divided, is_nationwide, is_second_round};
 use crate::names::{area_key, quoted_names, visible};
 use crate::request::{Voters, option_error};
@@ -179,14 +178,24 @@ impl Editor<'_> {
                     let question = Question::new(Check::VotersDiffer, format!("`{option}`"), text, []);
                     self.request.ask_unless_confirmed("voters-differ=total", question)?;
                 }
-                all.push((contest, id, [("entitled", voters), ("present", present)]));
+                all.push((contest, id, voters, present));
             }
         }
-        for (contest, id, keys) in all {
-            self.text_mut()?.constituency(contest, &id).extend(number_entries(keys));
+        for (contest, id, voters, present) in all {
+            let format = self.contest_mut(&contest.id)?;
+            if format.constituencies.is_some() {
+                format.list_constituencies(contest);
+            }
+            match contest.constituencies.position(id.as_str()).and_then(|index| format.constituency.get_mut(index)) {
+                Some(own) => {
+                    (own.entitled, own.present) =
+                        (voters.or(own.entitled), present.map(unspanned).or(own.present.take()));
+                }
+                None => format.entitled = voters.map(unspanned).or(format.entitled.take()),
+            }
         }
         if self.plan.weight_decimals.is_some() {
-            self.text_mut()?.add_assumption(&msg!("assumed-weighted-voters"))?;
+            self.assume(&msg!("assumed-weighted-voters"));
         }
         Ok(())
     }
@@ -204,23 +213,21 @@ impl Editor<'_> {
         }
         let (file, contests) = (self.add_file(&table.source.path), self.contests()?);
 
-        let mut columns =
-            Table::from_iter([("station", value(station.iter().copied().map(column_position).collect::<Array>()))]);
-        columns.extend(region.map(|index| ("region", column_position(index))));
+        let column = |index: usize| unspanned(ColumnName::Position(index + 1));
         let local = contests.iter().filter(|contest| !is_nationwide(contest));
-        let each = |index| local.map(|contest| (contest.id.as_str(), column_position(index))).collect::<InlineTable>();
-        columns.extend(area.map(each).map(|each| ("constituency", each)));
-        columns.insert("on_list", value(column_position(table.column)));
-        let mut register = table.as_register(&file);
-        register.insert("columns", Item::Table(columns));
-        let root = self.text_mut()?.root();
-        if let Some(other) = root.get("register").and_then(|register| register.get("file")?.as_str())
-            && other != file
-        {
-            return Err(option_error(&option, msg!("register-given-twice", other)));
+        let columns = RegisterColumnsFormat {
+            station: OneOrMany(station.iter().copied().map(column).collect()),
+            region: region.map(column),
+            constituency: area
+                .map(|index| ForContests::Each(local.map(|contest| (key(&contest.id), column(index))).collect())),
+            on_list: Some(column(table.column)),
+        };
+        match self.format().register.replace(table.as_register(file.clone(), columns)) {
+            Some(other) if *other.file.get_ref() != file => {
+                Err(option_error(&option, msg!("register-given-twice", other = other.file.get_ref())))
+            }
+            _ => Ok(()),
         }
-        root.insert("register", Item::Table(register));
-        Ok(())
     }
 }
 

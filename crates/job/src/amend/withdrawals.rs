@@ -3,15 +3,15 @@
 
 use saylau_i18n::message::msg;
 use saylau_i18n::shell::shell_word;
-use saylau_ingest::checks::Check;
+use saylau_ingest::Check;
 use saylau_ingest::import::{Answer, Argument, ImportError};
+use saylau_manifest::manifest::DroppedOutFormat;
 use saylau_tally::election::{BallotOption, Constituency, Contest};
 use saylau_tally::outcome::Outcome;
 use saylau_tally::text::Id;
-use toml_edit::Table;
 
+use super::format::{extend_unique, key};
 use super::runoff::{has_dropped_out, may_have_runoff, runoff_in};
-use super::text::{has_values, tables};
 use super::{Editor, single};
 use crate::contests::{has_name, option_name};
 use crate::names::{names_match, quoted_names};
@@ -114,7 +114,7 @@ impl Editor<'_> {
         contests: &[Contest],
         option: &str,
     ) -> Result<Option<Runner<'c>>, ImportError> {
-        let is_given = !self.plan.is_stored || !self.request.details.second_round.is_empty();
+        let is_given = !self.plan.is_stored() || !self.request.details.second_round.is_empty();
         let is_missing = |runner: &&Runner| {
             runoff_in(contests, &runner.first.id, &runner.paper.id)
                 .is_some_and(|runoff| !has_name(runoff, runner.option))
@@ -147,11 +147,10 @@ impl Editor<'_> {
         if has_dropped_out(contests, &first.id, &paper.id, &option.id) {
             return Ok(());
         }
-        let out = [("constituency", paper.id.as_str()), ("option", option.id.as_str())];
-        let known = tables(self.text_mut()?.contest(&first.id), "dropped_out");
-        if !known.iter().any(|table| has_values(table, &out)) {
-            known.push(Table::from_iter(out));
-        }
+        extend_unique(
+            &mut self.contest_mut(&first.id)?.dropped_out,
+            [DroppedOutFormat { constituency: key(&paper.id), option: key(&option.id) }],
+        );
         Ok(())
     }
 }

@@ -1,6 +1,6 @@
 //! Copies the corrections, annulments and accepted findings of a lower commission into the combined result.
 
-use saylau_ingest::below::Paper;
+use saylau_ingest::lower_commissions::Paper;
 use saylau_manifest::{LowerCommission, PartSettings};
 use saylau_record::parts::{acceptances_of, corrections_of};
 use saylau_record::places::are_stations;

@@ -8,7 +8,7 @@ mod parts;
 use std::ops::Range;
 
 use saylau_ingest::Options;
-use saylau_ingest::below::Signed;
+use saylau_ingest::lower_commissions::Signed;
 use saylau_manifest::{BelowSettings, Constituencies, ElectionFile, Settings, SourceSettings};
 use saylau_record::below::Below;
 use saylau_record::results_csv::heading;

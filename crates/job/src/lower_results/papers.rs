@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 
 use saylau_i18n::message::msg;
-use saylau_ingest::below::Paper;
+use saylau_ingest::lower_commissions::Paper;
 use saylau_manifest::{PartSettings, Settings};
 use saylau_record::option_columns::OptionColumns;
 use saylau_tally::count::Account;

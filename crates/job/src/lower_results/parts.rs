@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use rayon::prelude::*;
-use saylau_ingest::below::{Paper, Part, Signed, finding};
+use saylau_ingest::lower_commissions::{Paper, Part, Signed, finding};
 use saylau_manifest::{ElectionFile, LowerCommission, PartSettings, Settings};
 use saylau_record::below::Below;
 use saylau_record::record::Record;

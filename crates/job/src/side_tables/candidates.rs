@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_i18n::message::msg;
-use saylau_ingest::import::{self, ImportError, Role, words};
+use saylau_ingest::import::words;
+use saylau_ingest::import::{self, ImportError, Role};
 use saylau_sources::error::Error;
 
 use super::SideTable;

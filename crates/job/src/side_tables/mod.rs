@@ -8,8 +8,8 @@ pub(crate) mod roll;
 use std::ops::Range;
 
 use saylau_i18n::message::{Message, msg};
-use saylau_ingest::checks::Check;
-use saylau_ingest::import::{ImportError, Role, files, side_table, words};
+use saylau_ingest::Check;
+use saylau_ingest::import::{ImportError, Role, paths, side_table, words};
 use saylau_sources::error::{Error, ErrorKind, Location};
 use saylau_sources::input::InputPath;
 use saylau_sources::opening::OpenSettings;
@@ -64,7 +64,7 @@ impl SideTable {
     }
 
     pub(crate) fn read_as(path: &InputPath, encoding: Option<&str>) -> Result<Self, ImportError> {
-        files::expand(std::slice::from_ref(path))?;
+        paths::expand(std::slice::from_ref(path))?;
         let table = side_table(path, encoding)?;
         let (lines, rows) =
             table.rows.into_iter().map(|(line, row)| (usize::try_from(line).unwrap_or(usize::MAX), row)).unzip();

@@ -188,6 +188,23 @@ impl Series {
         pages.any(|page| lock(page).duplicates.is_some())
     }
 
+    /// Returns `true` if a number is in both series.
+    pub(super) fn overlaps(&self, other: &Self) -> bool {
+        let is_shared = |page: u64| {
+            let Some((own, other)) = self.page(page, false).zip(other.page(page, false)) else { return false };
+            match (&lock(own).state, &lock(other).state) {
+                (PageState::Empty, _) | (_, PageState::Empty) => false,
+                (PageState::Partial { bits, .. }, PageState::Partial { bits: others, .. }) => {
+                    bits.iter().zip(others.iter()).any(|(own, other)| own & other != 0)
+                }
+                _ => true,
+            }
+        };
+        let first = self.first_chunk * PAGES_PER_CHUNK;
+        (self.contest, self.digits, &self.prefix) == (other.contest, other.digits, &other.prefix)
+            && (first..first + MAX_CHUNKS * PAGES_PER_CHUNK).any(is_shared)
+    }
+
     fn page(&self, page: u64, create: bool) -> Option<&Mutex<Page>> {
         let chunk = usize::try_from((page / PAGES_PER_CHUNK).checked_sub(self.first_chunk)?).ok()?;
         let chunk = self.chunks.get(chunk)?;

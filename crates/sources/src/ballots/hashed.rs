@@ -66,6 +66,10 @@ impl Hashes {
         Self { shards, max_in_memory: limit / SHARD_COUNT / size_of::<u64>() }
     }
 
+    pub(super) fn is_empty(&self) -> bool {
+        self.shards.iter().map(lock).all(|shard| shard.in_memory.is_empty() && shard.spilled.is_none())
+    }
+
     /// Moves `hashes` into the given shard.
     pub(super) fn add(&self, shard: usize, hashes: &mut Vec<u64>) -> Result<(), Error> {
         let Shard { in_memory, spilled } = &mut *lock(&self.shards[shard]);

@@ -55,6 +55,11 @@ impl NumberSet {
         Some(series)
     }
 
+    /// Returns the series of all numbers, or `None` if some were hashed.
+    pub(super) fn all_series(&self) -> Option<Vec<Arc<Series>>> {
+        self.hashes.is_empty().then(|| lock(&self.series).all.clone())
+    }
+
     /// Returns the numbers that were marked more than once.
     pub(super) fn into_duplicates(self) -> Result<Duplicates, Error> {
         let mut series = self.series.into_inner().unwrap_or_else(PoisonError::into_inner).all;

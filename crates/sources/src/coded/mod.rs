@@ -6,18 +6,18 @@ mod dictionary;
 mod ints;
 
 use std::io::{self, Read};
-use std::path::PathBuf;
 
 use rayon::prelude::*;
 use saylau_tally::finding::ReadAs;
 
 use self::block::Block;
-pub use self::dictionary::Dictionary;
-pub use self::ints::Ints;
 use crate::blocks::Blocks;
 use crate::opening::Digest;
 use crate::records::normalise_line_ends;
 use crate::sheet::RowPlace;
+
+pub use self::dictionary::Dictionary;
+pub use self::ints::Ints;
 
 /// The size in bytes of a block of text.
 pub const BLOCK_BYTES: usize = 256 << 10;
@@ -42,8 +42,6 @@ pub struct CodedRows {
 
 /// The coded rows of a whole file, with the file's digest.
 pub struct CodedFile {
-    /// The path of the file.
-    pub path: PathBuf,
     /// How the text was extracted.
     pub read_as: Option<ReadAs>,
     /// The digest and length of the file.

@@ -4,7 +4,7 @@ use saylau_i18n::message::{Message, msg};
 use saylau_ingest::import::{ImportError, Role, words};
 use saylau_tally::count::Account;
 
-use super::Row;
+use super::ControlRow;
 use crate::names::visible;
 use crate::request::{FIGURES, Request};
 use crate::side_tables::{SideTable, refers_to_second_round};
@@ -28,12 +28,12 @@ fn key(header: &str) -> Option<&'static str> {
     }
 }
 
-pub(super) fn rows(table: &SideTable, request: &Request) -> Result<Vec<Row>, ImportError> {
+pub(super) fn rows(table: &SideTable, request: &Request) -> Result<Vec<ControlRow>, ImportError> {
     let columns: Vec<(usize, &str)> =
         table.columns().filter_map(|index| Some((index, key(table.header(index))?))).collect();
     let mut rows = Vec::new();
     for (cells, line) in table.rows.iter().zip(&table.lines).skip(1) {
-        let mut row = Row::default();
+        let mut row = ControlRow::default();
         for &(index, key) in columns.iter().filter(|(index, _)| !cells[*index].is_empty()) {
             let (cell, header) = (visible(&cells[index]), visible(table.header(index)));
             let cell_error =

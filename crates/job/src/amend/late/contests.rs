@@ -2,16 +2,15 @@
 
 use jiff::civil::Date;
 use saylau_i18n::message::msg;
-use saylau_ingest::checks::Check;
+use saylau_ingest::Check;
 use saylau_ingest::import::{Answer, Argument, Candidate, DraftChoices, ImportError};
-use saylau_manifest::manifest::{ElectionFormat, RuleFormat, unspanned};
+use saylau_manifest::manifest::{RuleFormat, unspanned};
 use saylau_tally::Kind;
 use saylau_tally::election::{Contest, ContestKind, Role};
 use saylau_tally::text::{Id, Language};
-use toml_edit::Table;
 
 use super::Addition;
-use crate::amend::text::english_text;
+use crate::amend::format::{ElectionEdits, is};
 use crate::amend::{Editor, single};
 use crate::contests::{all_papers, contests_share_candidates, is_second_round, option_name, unused_contest_id};
 use crate::names::{matches_name, quoted_names};
@@ -34,11 +33,6 @@ pub(super) fn candidates(contests: &[Contest]) -> Vec<Candidate> {
     lines
 }
 
-/// Returns `true` if an `[[assumption]]` says that one of the two votes for the Majilis is missing.
-pub(in crate::amend) fn is_single_vote_assumption(assumption: &Table) -> bool {
-    english_text(assumption).starts_with("Only the vote ")
-}
-
 impl Editor<'_> {
     /// Returns the importer options for reading more votes of `contests`, along with their rule if it is custom.
     pub(super) fn choices_for(
@@ -58,8 +52,8 @@ impl Editor<'_> {
             ContestKind::Referendum { .. } => Kind::Referendum,
             ContestKind::Custom(_) => Kind::Custom,
         };
-        let stored = ElectionFormat::parse(&self.plan.toml)?.contest.into_iter().map(toml::Spanned::into_inner);
-        let rule = stored.filter(|contest| contest.id.get_ref() == first.id.as_str()).find_map(|contest| contest.rule);
+        let mut stored = self.plan.draft.format.contest.iter().map(toml::Spanned::get_ref);
+        let rule = stored.find(|contest| is(&contest.id, &first.id)).and_then(|contest| contest.rule.clone());
         // No outcome is computed from these files alone, and they may lack the lists that these settings refer to.
         let rule = rule.map(toml::Spanned::into_inner).map(|rule| {
             let has_local_seats = first.constituencies.iter().any(|paper| paper.seats.is_some());
@@ -97,7 +91,7 @@ impl Editor<'_> {
             };
             let candidates: Vec<&Contest> = contests.iter().filter(is_same_vote).collect();
             if candidates.is_empty() {
-                self.add_other_vote(addition, &incoming)?;
+                self.add_other_vote(addition, &incoming);
                 continue;
             }
             let target = find_contest(&incoming, &candidates).filter(|id| pairs.iter().all(|(_, other)| other != *id));
@@ -108,12 +102,12 @@ impl Editor<'_> {
     }
 
     /// Prepares to add a list vote to an election that has only constituency votes, or vice versa.
-    fn add_other_vote(&mut self, addition: &mut Addition, incoming: &Contest) -> Result<(), ImportError> {
+    fn add_other_vote(&mut self, addition: &mut Addition, incoming: &Contest) {
         let name = if incoming.may_have_lists() { "lists" } else { "constituencies" };
         let id = unused_contest_id(name, &self.loaded.election.contests);
-        addition.text.rename_contest(&incoming.id, &id);
-        self.text_mut()?.tables("assumption").retain(|table| !is_single_vote_assumption(table));
-        self.copy_parties(addition)
+        addition.format().rename_contest(&incoming.id, &id);
+        self.format().forget_single_vote();
+        self.format().add_parties(&addition.loaded.election.parties);
     }
 }
 

@@ -9,48 +9,58 @@ mod replace;
 mod sources;
 mod stations;
 
+use std::collections::BTreeMap;
 use std::path::Path;
 
 use jiff::civil::Date;
 use saylau_i18n::message::msg;
-use saylau_ingest::Loaded;
-use saylau_ingest::import::{self, ImportError, files, joined};
+use saylau_ingest::import::{self, ImportError, joined, paths};
+use saylau_ingest::{Error, Loaded};
 use saylau_manifest::manifest::{ElectionFormat, ReadingFormat};
 use saylau_sources::input::InputPath;
 use saylau_tally::election::Contest;
 use saylau_tally::finding::Code;
 use saylau_tally::text::Id;
-use toml_edit::Table;
 
 use super::Editor;
-use super::text::ElectionText;
+use super::format::is;
+use crate::amend::format::ElectionEdits;
 use crate::contests::is_second_round;
+use crate::names::quoted_names;
 use crate::paths::is_election_folder;
 use crate::pipes::buffer_pipes;
 use crate::plan::Plan;
-use crate::request::option_error;
-
-pub(super) use self::contests::is_single_vote_assumption;
+use crate::request::{Request, option_error};
 
 /// The subfolder of the election folder that holds late files.
 const FOLDER: &str = "late";
 
+/// The subfolder that holds the ranked ballots of a recount.
+const RECOUNT_FOLDER: &str = "recount";
+
 /// Files of votes that were imported separately from the election that they belong to.
 pub(super) struct Addition {
-    plan: Plan,
-    /// The `election.toml` drafted for these files, from which the sources are taken.
-    pub(super) text: ElectionText,
+    pub(super) plan: Plan,
     /// The count of these files alone.
     pub(super) loaded: Loaded,
     /// The path of the first file, for messages.
-    file: String,
+    pub(super) file: String,
 }
 
 impl Addition {
-    /// Creates an addition from an imported `plan`, its edited `text` and the resulting count.
-    pub(super) fn new(plan: Plan, text: ElectionText, loaded: Loaded) -> Self {
-        let file = plan.first_file();
-        Self { plan, text, loaded, file }
+    pub(super) fn new(mut plan: Plan) -> Result<Self, Error> {
+        Ok(Self { file: plan.first_file(), loaded: plan.take_count()?, plan })
+    }
+
+    /// Returns the election that was drafted for these files, from which the sources are taken.
+    pub(super) fn format(&mut self) -> &mut ElectionFormat {
+        &mut self.plan.draft.format
+    }
+
+    pub(super) fn recount(&mut self, request: &Request) -> Result<(), Error> {
+        self.plan.write_text()?;
+        self.loaded = self.plan.recount(request)?;
+        Ok(())
     }
 }
 
@@ -59,8 +69,8 @@ impl Editor<'_> {
     pub(super) fn apply_late_files(&mut self) -> Result<(), ImportError> {
         let request = self.request;
         let paths: Vec<_> = request.paths.iter().filter(|path| !is_election_folder(path)).cloned().collect();
-        if !self.plan.is_stored || paths.is_empty() || self.plan.has_lower_commissions() {
-            let has_files = self.plan.is_stored && !request.details.second_round.is_empty();
+        if !self.plan.is_stored() || paths.is_empty() || self.plan.has_lower_commissions() {
+            let has_files = self.plan.is_stored() && !request.details.second_round.is_empty();
             if request.decisions.replace && (!has_files || self.plan.has_lower_commissions()) {
                 return Err(option_error("--replace", msg!("new-protocols-missing")));
             }
@@ -68,11 +78,12 @@ impl Editor<'_> {
         }
         let paths = buffer_pipes(&paths, &mut self.plan.piped)?;
         let names_only_files = paths.iter().all(InputPath::is_file);
-        let mut paths = files::expand(&request.without_side_tables(paths)?)?;
+        let mut paths = paths::expand(&request.without_side_tables(paths)?)?;
         // Skip files that are already counted. This happens if a command is repeated or an input folder has grown.
         // If `--replace` names only such files, it restores their figures.
-        if !(request.decisions.replace && names_only_files && paths.iter().all(|path| self.counts_file(path))) {
-            paths.retain(|path| !self.counts_file(path));
+        let new = self.uncounted(paths.clone());
+        if !(request.decisions.replace && names_only_files && new.is_empty()) {
+            paths = new;
         }
         if paths.is_empty() {
             self.plan.note(msg!("files-already-added"));
@@ -84,23 +95,27 @@ impl Editor<'_> {
         self.add_votes(addition, &pairs, FOLDER)
     }
 
-    /// Returns `true` if the election counts a file with the same name and contents.
-    pub(super) fn counts_file(&self, path: &InputPath) -> bool {
-        let mut namesakes =
-            self.loaded.sources.iter().filter(|source| Path::new(&source.path).file_name() == path.file_name());
-        namesakes.any(|source| path.sha256().is_ok_and(|digest| digest == source.sha256))
+    /// Returns the `paths` for which the election counts no file with the same name and contents.
+    pub(super) fn uncounted(&self, mut paths: Vec<InputPath>) -> Vec<InputPath> {
+        let mut digests: BTreeMap<_, Vec<&String>> = BTreeMap::new();
+        for source in &self.loaded.sources {
+            digests.entry(Path::new(&source.path).file_name()).or_default().push(&source.sha256);
+        }
+        paths.retain(|path| {
+            digests
+                .get(&path.file_name())
+                .is_none_or(|known| !path.sha256().is_ok_and(|digest| known.contains(&&digest)))
+        });
+        paths
     }
 
     /// Returns how the files of a stored election were read. For a runoff, those of a runoff come first; otherwise they
     /// are left out.
-    pub(super) fn earlier_readings(&self, is_runoff: bool) -> Result<Vec<ReadingFormat>, ImportError> {
-        if !self.plan.is_stored {
-            return Ok(Vec::new());
-        }
-        let mut readings = ElectionFormat::parse(&self.plan.toml)?.reading;
+    pub(super) fn earlier_readings(&self, is_runoff: bool) -> Vec<ReadingFormat> {
+        let mut readings = if self.plan.is_stored() { self.plan.draft.format.reading.clone() } else { Vec::new() };
         readings.retain(|reading| is_runoff || !reading.runoff);
         readings.sort_by_key(|reading| !reading.runoff);
-        Ok(readings)
+        readings
     }
 
     /// Imports `paths` as a vote held on `date`, under the law or rule of `contests`.
@@ -114,7 +129,8 @@ impl Editor<'_> {
         let known = contests::candidates(contests);
         let has_fixed_paper = match contests {
             [only] if only.constituencies.len() == 1 => {
-                !self.has_open_paper(&only.id)? && !self.has_open_constituencies(&only.id)?
+                let stated = self.stated(&only.id)?;
+                !stated.has_open_paper() && !stated.has_open_constituencies()
             }
             _ => false,
         };
@@ -123,7 +139,7 @@ impl Editor<'_> {
         } else {
             self.request.paper()?
         };
-        let earlier = self.earlier_readings(contests.iter().all(is_second_round))?;
+        let earlier = self.earlier_readings(contests.iter().all(is_second_round));
         let request = import::Request {
             choices,
             has_local_seats: rule.is_some() && known.iter().any(|candidate| candidate.constituency.is_some()),
@@ -133,9 +149,7 @@ impl Editor<'_> {
             quorum: None,
             ..self.request.for_importer(paths, &paper)
         };
-        let mut plan = Plan::from(import::import(&request)?);
-        let (text, loaded) = (ElectionText::parse(&plan.toml)?, plan.take_count()?);
-        Ok(Addition::new(plan, text, loaded))
+        Ok(Addition::new(Plan::imported(import::import(&request)?, self.request))?)
     }
 
     /// Adds the votes of `addition` to the count. `pairs` maps each contest of the files to a contest of the election.
@@ -148,51 +162,61 @@ impl Editor<'_> {
     ) -> Result<(), ImportError> {
         self.align_sources(&mut addition, pairs)?;
         let (mut corrections, mut has_new_stations) = (Vec::new(), pairs.len() < addition.loaded.counts.len());
+        let (mut recount, mut recounted) = (Vec::new(), Vec::new());
         for (incoming, target) in pairs {
             let mapped = self.map_papers(&mut addition, incoming, target)?;
+            let sources: Vec<_> =
+                addition.format().counted_sources(incoming).into_iter().map(|source| source.clone()).collect();
             let (new, replaced) = self.classify_stations(&mut addition, &mapped)?;
-            // Corrections hold only first preferences.
+            // Corrections hold only first preferences, so the ballots are kept for their rankings.
             if !replaced.is_empty() && mapped.target.ranked_reading().is_some() {
-                return Err(option_error(
-                    "--replace",
-                    joined([msg!("ranked-not-correctable"), msg!("hint-correct-ballots")], "; "),
-                ));
+                if !addition.loaded.rankings.contains_key(incoming) {
+                    return Err(option_error(
+                        "--replace",
+                        joined([msg!("ranked-not-correctable"), msg!("hint-correct-ballots")], "; "),
+                    ));
+                }
+                recount.extend(sources);
+                recounted.extend(replaced.iter().map(|(old, _)| old.station.clone()));
             }
             has_new_stations |= new > 0;
             corrections.extend(self.corrections_for(&mapped, &replaced));
         }
         self.plan.adds_votes = true;
+        let recount = (!recount.is_empty()).then(|| addition.as_recount(recount, self.request));
+        let is_unchanged = !has_new_stations && corrections.is_empty();
+        let before = (self.plan.draft.format.clone(), self.plan.files.clone(), self.loaded.rankings.clone());
         if has_new_stations {
-            self.attach_sources(addition, pairs, folder)?;
-        } else if corrections.is_empty() {
-            self.plan.note(msg!("files-change-nothing"));
+            self.attach_sources(addition.plan, pairs, folder, true);
+        }
+        if let Some(recount) = recount {
+            self.attach_sources(recount, pairs, RECOUNT_FOLDER, false);
+            let notice = self.act_notice(&msg!("ballots-recounted", stations = quoted_names(&recounted)));
+            self.format().add_notice(&notice);
         }
         let count_duplicates =
             |loaded: &Loaded| loaded.findings.iter().filter(|finding| finding.code == Code::BallotRepeated).count();
         let duplicates = count_duplicates(&self.loaded);
         self.add_corrections(corrections)?;
         self.count_corrected()?;
-        if count_duplicates(&self.loaded) > duplicates {
+        if is_unchanged && self.loaded.rankings == before.2 {
+            (*self.format(), self.plan.files) = (before.0, before.1);
+            self.plan.note(msg!("files-change-nothing"));
+        } else if count_duplicates(&self.loaded) > duplicates {
             self.ask_about_ballot_numbers()?;
         }
         Ok(())
     }
 
-    /// Moves the sources and files of `addition` into the election, as sources of the contests in `pairs`.
-    pub(super) fn attach_sources(
-        &mut self,
-        Addition { plan, mut text, .. }: Addition,
-        pairs: &[(Id, Id)],
-        folder: &str,
-    ) -> Result<(), ImportError> {
+    /// Moves the sources and files of `plan` into the election, as sources of the contests in `pairs`. `folder` and `shares`
+    /// are those of [`merge_plan`](Self::merge_plan).
+    pub(super) fn attach_sources(&mut self, mut plan: Plan, pairs: &[(Id, Id)], folder: &str, shares: bool) {
+        let format = &mut plan.draft.format;
         for (incoming, target) in pairs {
-            text.rename_contest(incoming, target.as_str());
+            format.rename_contest(incoming, target.as_str());
         }
-        let is_known = |table: &Table| pairs.iter().any(|(_, id)| table["id"].as_str() == Some(id.as_str()));
-        text.tables("contest").retain(|table| !is_known(table));
-        text.tables("assumption").retain(|table| !is_single_vote_assumption(table));
-        // The election's contests already record whether their ballot papers were explicit.
-        text.forget_ballot_paper_source();
-        self.merge_plan(plan, text, folder)
+        format.contest.retain(|contest| !pairs.iter().any(|(_, id)| is(&contest.get_ref().id, id)));
+        format.forget_single_vote();
+        self.merge_plan(plan, folder, shares);
     }
 }

@@ -3,18 +3,19 @@
 use std::collections::BTreeMap;
 
 use saylau_i18n::message::msg;
-use saylau_ingest::checks::Check;
+use saylau_ingest::Check;
 use saylau_ingest::import::{Answer, Argument, ImportError, Question, words};
+use saylau_manifest::manifest::Assumption;
 use saylau_sources::error::Error;
 use saylau_tally::count::StationCount;
 use saylau_tally::election::{BallotOption, Constituency, Contest, Role};
 use saylau_tally::text::Id;
 
 use super::Addition;
-use super::sources::{column, has_totals};
+use super::sources::has_totals;
 use crate::amend::Editor;
-use crate::amend::runoff::{name_answers, rename_options};
-use crate::amend::text::{get_str, number_entries, push_unique, strings};
+use crate::amend::format::{ElectionEdits, extend_unique};
+use crate::amend::runoff::name_answers;
 use crate::contests::{
     all_options, constituency_names, counted_stations, has_all_candidates, is_nationwide, is_second_round, option_name,
     shares_candidates,
@@ -40,23 +41,6 @@ impl MappedContest {
 }
 
 impl Editor<'_> {
-    /// Returns `true` if the contest's `assumed` list contains `assumption`, or if it has `key`, which takes a list
-    /// from the files.
-    fn takes_from_files(&mut self, contest: &Id, assumption: &str, key: &str) -> Result<bool, ImportError> {
-        let table = self.text_mut()?.contest(contest);
-        Ok(table.contains_key(key) || strings(table, "assumed").any(|entry| entry == assumption))
-    }
-
-    /// Returns `true` if the contest's ballot papers were taken from its files.
-    pub(super) fn has_open_paper(&mut self, contest: &Id) -> Result<bool, ImportError> {
-        self.takes_from_files(contest, "ballot-paper", "options")
-    }
-
-    /// Returns `true` if the contest's constituencies were taken from its files.
-    pub(super) fn has_open_constituencies(&mut self, contest: &Id) -> Result<bool, ImportError> {
-        self.takes_from_files(contest, "constituencies", "constituencies")
-    }
-
     /// Rewrites the sources of the contest `incoming` to use the IDs of the contest `target`, and adds any missing
     /// constituencies and options to `target`.
     pub(in crate::amend) fn map_papers(
@@ -87,7 +71,7 @@ impl Editor<'_> {
             ids.extend(renamed.map(|(option, id)| (option.id.to_string(), id.to_string())));
             mapped.papers.insert(paper.id.clone(), (mapped.target.constituencies[index].id.clone(), options));
         }
-        addition.text.sources(&incoming.id).for_each(|source| rename_options(source, &ids));
+        addition.format().sources(&incoming.id).into_iter().for_each(|source| source.rename_options(&ids));
         self.write_papers(addition, &mapped, &before)?;
         self.reconcile_sources(addition, &mapped)?;
         Ok(mapped)
@@ -102,14 +86,19 @@ impl Editor<'_> {
         target: &Contest,
         by_id: &BTreeMap<String, usize>,
     ) -> Result<Option<usize>, ImportError> {
-        let is_named = addition.text.sources(&incoming.id).any(|source| column(source, "constituency").is_some());
+        let is_named =
+            addition.format().sources(&incoming.id).into_iter().any(|source| source.keys().constituency.is_some());
         let is_single = target.constituencies.len() == 1;
-        let may_be_other = self.has_open_constituencies(&target.id)? && !is_second_round(target);
+        let may_be_other = self.stated(&target.id)?.has_open_constituencies() && !is_second_round(target);
 
         if is_single && incoming.constituencies.len() == 1 {
             let only = &target.constituencies[0];
             if only.id == Id::nation() || (!is_named && (!may_be_other || shares_candidates(only, paper))) {
-                addition.text.unmap_constituencies(&incoming.id);
+                addition
+                    .format()
+                    .sources(&incoming.id)
+                    .into_iter()
+                    .for_each(|source| *source.keys().constituency = None);
                 return Ok(Some(0));
             }
         }
@@ -139,13 +128,16 @@ impl Editor<'_> {
         target: &mut Contest,
     ) -> Result<usize, ImportError> {
         let (id, file) = (&paper.id, &addition.file);
-        if !(is_second_round(target) || self.has_open_constituencies(&target.id)? || self.has_open_paper(&target.id)?) {
+        if !(is_second_round(target)
+            || self.stated(&target.id)?.has_open_constituencies()
+            || self.stated(&target.id)?.has_open_paper())
+        {
             let known = constituency_names(target);
             let text = msg!("constituency-not-in-election", id, known);
             return Err(ask(Check::ChoiceUnknown, file, text, [Answer::advice(msg!("hint-add-constituency"))]));
         }
-        let table = self.text_mut()?.contest(&target.id);
-        let is_shared = table.contains_key("option") && !table.contains_key("options");
+        let stated = self.stated(&target.id)?;
+        let is_shared = !stated.option.is_empty() && stated.options.is_none();
         let has_all = |other: &&Constituency| has_all_candidates(other, &paper.options);
         let duplicate = target.constituencies.iter().find(has_all).filter(|_| !is_shared && !target.may_have_lists());
         if let Some(duplicate) = duplicate
@@ -172,7 +164,7 @@ impl Editor<'_> {
         index: usize,
     ) -> Result<Vec<Id>, ImportError> {
         let known = target.constituencies[index].clone();
-        let is_open = known.options.is_empty() || is_second_round(target) || self.has_open_paper(&target.id)?;
+        let is_open = known.options.is_empty() || is_second_round(target) || self.stated(&target.id)?.has_open_paper();
         let found: Vec<_> = paper.options.iter().map(|option| self.find_option(option, &known.options)).collect();
         let mut ids = Vec::new();
         for (option, found_id) in paper.options.iter().zip(&found) {
@@ -201,13 +193,13 @@ impl Editor<'_> {
         let missing: Vec<_> = known.options.iter().filter(|option| !ids.contains(&option.id)).collect();
         let new = &target.constituencies[index].options[known.options.len()..];
         let mut without_figures = Vec::new();
-        if !missing.is_empty() && has_totals(&mut addition.text, incoming) {
+        if !missing.is_empty() && has_totals(addition.format(), incoming) {
             without_figures.extend(missing.into_iter().filter(|option| option.role != Role::Withdrawn));
-            addition.text.count_missing_as_zero(incoming);
+            addition.format().count_missing_as_zero(incoming, true);
         }
-        if !new.is_empty() && is_counted && has_totals(self.text_mut()?, &target.id) {
+        if !new.is_empty() && is_counted && has_totals(self.format(), &target.id) {
             without_figures.extend(new);
-            self.text_mut()?.count_missing_as_zero(&target.id);
+            self.format().count_missing_as_zero(&target.id, true);
         }
         if without_figures.is_empty() || is_second_round(target) || self.request.reading.is_missing_zero {
             return Ok(ids);
@@ -268,37 +260,21 @@ impl Editor<'_> {
         before: &Contest,
     ) -> Result<(), ImportError> {
         let target = &mapped.target;
-        let table = self.text_mut()?.contest(&target.id);
-        let is_shared = table.contains_key("constituencies") && table.contains_key("option");
+        let stated = self.stated(&target.id)?;
+        let is_shared = stated.constituencies.is_some() && !stated.option.is_empty();
         let has_same_options = target
             .constituencies
             .iter()
             .all(|paper| before.constituencies.first().is_some_and(|first| first.options == paper.options));
         // Nothing needs to be written if `election.toml` takes the ballot papers from the files.
-        if target == before || table.contains_key("options") || (is_shared && has_same_options) {
+        if target == before || stated.options.is_some() || (is_shared && has_same_options) {
             return Ok(());
         }
-        self.copy_parties(addition)?;
-        let (is_given, text) = (self.request.details.candidates.is_some(), self.text_mut()?);
-        text.write_options(target);
-        let new = &target.constituencies[before.constituencies.len()..];
-        for paper in new {
-            let keys = [("seats", paper.seats), ("entitled", paper.entitled)];
-            text.constituency(target, &paper.id).extend(number_entries(keys));
-        }
-        if !new.is_empty() && !is_given && !is_second_round(target) {
-            push_unique(text.contest(&target.id), "assumed", "ballot-paper");
-        }
-        Ok(())
-    }
-
-    /// Adds the parties that appear only in the late files.
-    pub(super) fn copy_parties(&mut self, addition: &Addition) -> Result<(), ImportError> {
-        for party in &addition.loaded.election.parties {
-            let parties = self.text_mut()?.tables("party");
-            if parties.iter().all(|known| get_str(known, "id") != Some(party.id.as_str())) {
-                parties.push(toml_edit::Table::from_iter([("id", party.id.as_str())]));
-            }
+        self.format().add_parties(&addition.loaded.election.parties);
+        let (is_given, format) = (self.request.details.candidates.is_some(), self.contest_mut(&target.id)?);
+        format.write_options(target);
+        if target.constituencies.len() > before.constituencies.len() && !is_given && !is_second_round(target) {
+            extend_unique(&mut format.assumed, [Assumption::BallotPaper]);
         }
         Ok(())
     }

@@ -2,14 +2,18 @@
 
 use std::collections::BTreeMap;
 
+use saylau_ingest::import::Draft;
+use saylau_manifest::manifest::{ElectionFormat, SourceFormat};
 use saylau_tally::count::Account;
 use saylau_tally::text::Id;
 
+use super::Addition;
 use super::papers::MappedContest;
 use super::stations::Replaced;
 use crate::amend::Editor;
 use crate::contests::is_divided;
-use crate::request::Decisions;
+use crate::plan::Plan;
+use crate::request::{Decisions, Request};
 
 impl Editor<'_> {
     /// Returns a row of the corrections table for each figure that differs in the `replaced` stations.
@@ -46,5 +50,17 @@ impl Editor<'_> {
             }
         }
         rows
+    }
+}
+
+impl Addition {
+    /// Returns the files with `sources` as a recount, which supplies their rankings.
+    pub(super) fn as_recount(&self, mut sources: Vec<SourceFormat>, request: &Request) -> Plan {
+        for source in &mut sources {
+            *source.keys().purpose = saylau_manifest::Purpose::Recount;
+        }
+        let format = ElectionFormat { source: sources, reading: Vec::new(), ..self.plan.draft.format.clone() };
+        let (draft, count) = (Draft { format, open: Vec::new() }, Ok(self.loaded.clone()));
+        Plan::new(draft, self.plan.files.clone(), count, request)
     }
 }

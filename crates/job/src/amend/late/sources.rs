@@ -3,84 +3,39 @@
 use std::collections::BTreeSet;
 
 use saylau_i18n::message::msg;
-use saylau_ingest::checks::Check;
+use saylau_ingest::Check;
 use saylau_ingest::import::ImportError;
+use saylau_manifest::manifest::{Assumption, ColumnName, ElectionFormat, SourceFormat};
+use saylau_sources::form::Weight;
 use saylau_tally::text::Id;
-use toml_edit::{Array, InlineTable, Item, Table, Value, value};
+use toml::Spanned;
 
 use super::Addition;
 use super::papers::MappedContest;
 use crate::amend::Editor;
-use crate::amend::text::{
-    ElectionText, column_key, get_str, get_table_mut, is_totals_source, items, push_unique, strings,
-};
+use crate::amend::format::{ElectionEdits, extend_unique};
 
 /// The `--confirm` value which states that each station numbers its ballots separately.
 const NUMBERS_RESTART: &str = "ballot-repeated=stations";
 
-/// Returns the value of a key of `[source.columns]`.
-pub(super) fn column<'t>(source: &'t Table, key: &str) -> Option<&'t Value> {
-    source.get("columns")?.get(key)?.as_value()
-}
-
-pub(super) fn set_columns(source: &mut Table, key: &str, columns: Vec<Value>) {
-    if let Some(table) = get_table_mut(source, "columns") {
-        table.insert(key, value(Array::from_iter(columns)));
-    }
-}
-
-fn is_ballots_source(source: &Table) -> bool {
-    get_str(source, "kind") == Some("ballots")
-}
-
-/// Returns the sources that a contest is counted from.
-pub(super) fn counted_sources<'t>(text: &'t mut ElectionText, contest: &'t Id) -> impl Iterator<Item = &'t mut Table> {
-    text.sources(contest).filter(|source| {
-        let named = source.get("contests").and_then(Item::as_table_like);
-        get_str(source, "use").is_none_or(|purpose| purpose == "count")
-            && named.is_none_or(|named| named.iter().any(|(_, id)| id.as_str() == Some(contest.as_str())))
-    })
-}
-
 /// Returns `true` if the contest counts a table of totals.
-pub(super) fn has_totals(text: &mut ElectionText, contest: &Id) -> bool {
-    counted_sources(text, contest).any(|source| !is_ballots_source(source))
+pub(super) fn has_totals(format: &mut ElectionFormat, contest: &Id) -> bool {
+    format.counted_sources(contest).iter().any(|source| !source.has_ballots())
+}
+
+/// Returns the columns that name the stations of a source.
+pub(super) fn station_columns(source: &mut SourceFormat) -> Vec<Spanned<ColumnName>> {
+    source.keys().station.clone().unwrap_or_default().0
 }
 
 /// Makes a source skip the rows of `stations`. Returns `false` if its stations are not named by a single column.
-pub(super) fn skip_stations(source: &mut Table, stations: &BTreeSet<&Id>) -> bool {
-    let [station] = &items(column(source, "station"))[..] else { return false };
-    let Some(key) = column_key(station) else { return false };
-    let names = stations.iter().map(|station| Value::from(station.as_str()));
-    if is_totals_source(source) {
-        drop_rows(source, &key, names);
-    } else {
-        let rule = InlineTable::from_iter([("column", station.clone()), ("equals", Array::from_iter(names).into())]);
-        let earlier = source.remove("skip").and_then(|rules| rules.into_value().ok());
-        source.insert("skip", value(items(earlier.as_ref()).into_iter().chain([rule.into()]).collect::<Array>()));
-    }
-    true
+pub(super) fn skip_stations(source: &mut SourceFormat, stations: &BTreeSet<&Id>) -> bool {
+    let [column] = &station_columns(source)[..] else { return false };
+    source.skip_rows(column.get_ref().clone(), stations.iter().map(ToString::to_string).collect())
 }
 
-/// Makes a source skip its total rows. The importer has already checked them, and they include rows that are now
-/// skipped.
-pub(super) fn drop_totals(source: &mut Table) {
-    let Some(totals) = source.remove("total") else { return };
-    for (key, cells) in totals.as_table_like().into_iter().flat_map(toml_edit::TableLike::iter) {
-        drop_rows(source, key, items(cells.as_value()));
-    }
-}
-
-fn drop_rows(source: &mut Table, column: &str, cells: impl IntoIterator<Item = Value>) {
-    source.entry("drop").or_insert(value(InlineTable::new()));
-    if let Some(rules) = get_table_mut(source, "drop") {
-        let earlier = items(rules.get(column).and_then(Item::as_value));
-        rules.insert(column, value(earlier.into_iter().chain(cells).collect::<Array>()));
-    }
-}
-
-fn weight_decimals(source: &Table) -> Option<i64> {
-    Some(source.get("weight")?.get("decimals").and_then(Item::as_integer).unwrap_or(0))
+fn weight(source: &mut SourceFormat) -> Option<&mut Weight> {
+    if let SourceFormat::Form(form) = source { form.get_mut().weight.as_mut() } else { None }
 }
 
 impl Editor<'_> {
@@ -91,15 +46,15 @@ impl Editor<'_> {
         incoming: &Id,
         target: &Id,
     ) -> Result<bool, ImportError> {
-        let decimals = counted_sources(self.text_mut()?, target).find_map(|source| weight_decimals(source));
+        let decimals =
+            self.format().counted_sources(target).into_iter().find_map(|source| Some(weight(source)?.decimals));
         let mut is_changed = false;
-        for source in counted_sources(&mut addition.text, incoming) {
-            match (weight_decimals(source), decimals) {
-                (Some(found), Some(decimals)) if found < decimals => {
-                    source["weight"]["decimals"] = value(decimals);
-                    is_changed = true;
+        for source in addition.plan.draft.format.counted_sources(incoming) {
+            match (weight(source), decimals) {
+                (Some(own), Some(decimals)) if own.decimals <= decimals => {
+                    is_changed |= std::mem::replace(&mut own.decimals, decimals) < decimals;
                 }
-                (found, decimals) if found == decimals => {}
+                (None, None) => {}
                 _ => return Err(msg!("weights-differ", file = addition.file).into()),
             }
         }
@@ -114,34 +69,39 @@ impl Editor<'_> {
     ) -> Result<(), ImportError> {
         let (incoming, target) = (&mapped.incoming, &mapped.target.id);
         let is_restart_confirmed = self.request.reading.confirmed.iter().any(|entry| entry == NUMBERS_RESTART);
-        let text = self.text_mut()?;
-        let stored: Vec<Table> = counted_sources(text, target).map(|source| source.clone()).collect();
-        let numbers_restart = is_restart_confirmed || stored.iter().any(|old| column(old, "ballot_within").is_some());
-        for source in counted_sources(&mut addition.text, incoming) {
-            let stations = items(column(source, "station"));
-            let is_numbered = column(source, "ballot").is_some() && column(source, "ballot_within").is_none();
-            if numbers_restart && is_numbered && !stations.is_empty() {
-                set_columns(source, "ballot_within", stations);
+        let (format, added) = (self.format(), addition.format());
+        let restarts = |source: &mut SourceFormat| source.ballot_within().is_some_and(|within| within.is_some());
+        if is_restart_confirmed || format.counted_sources(target).into_iter().any(restarts) {
+            for source in added.counted_sources(incoming) {
+                let stations = source.keys().station.clone();
+                if let Some(within @ None) = source.ballot_within() {
+                    *within = stations;
+                }
             }
         }
 
         // Totals may be counted alongside ballots, because they have no station in common.
-        let has_incoming_totals = has_totals(&mut addition.text, incoming);
-        let is_added = |source: &&mut Table| get_str(source, "use") != Some("check");
-        let has_ballots = text.sources(target).filter(is_added).any(|source| is_ballots_source(source))
-            || counted_sources(&mut addition.text, incoming).any(|source| is_ballots_source(source));
-        for source in text.sources(target).filter(is_added).chain(counted_sources(&mut addition.text, incoming)) {
-            if has_ballots && is_totals_source(source) {
-                source.insert("beside_ballots", value(true));
+        let brings_totals = has_totals(added, incoming) && !has_totals(format, target);
+        let stored = format
+            .sources(target)
+            .into_iter()
+            .filter_map(|source| (*source.keys().purpose != saylau_manifest::Purpose::Check).then_some(source));
+        let sources: Vec<_> = stored.chain(added.counted_sources(incoming)).collect();
+        let has_ballots = sources.iter().any(|source| source.has_ballots());
+        for source in sources {
+            if let SourceFormat::Described(source) = source {
+                source.get_mut().beside_ballots |= has_ballots;
             }
         }
-        let (incoming_table, contest) = (addition.text.contest(incoming), text.contest(target));
-        if has_incoming_totals && stored.iter().all(is_ballots_source) {
-            contest.extend(incoming_table.get("unstated_invalid").cloned().map(|item| ("unstated_invalid", item)));
+
+        let (own, contest) = (added.contest_mut(incoming)?, format.contest_mut(target)?);
+        if brings_totals {
+            contest.unstated_invalid = own.unstated_invalid.or(contest.unstated_invalid);
         }
-        if strings(incoming_table, "assumed").any(|entry| entry == "no-repeats") {
-            push_unique(contest, "assumed", "no-repeats");
-        }
+        extend_unique(
+            &mut contest.assumed,
+            own.assumed.iter().copied().filter(|entry| *entry == Assumption::NoRepeats),
+        );
         Ok(())
     }
 

@@ -3,23 +3,23 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_i18n::message::msg;
-use saylau_ingest::checks::Check;
-use saylau_ingest::import::{Answer, Argument, ImportError, Question, files};
-use saylau_sources::folder::matches_pattern;
+use saylau_ingest::Check;
+use saylau_ingest::import::{Answer, Argument, ImportError, Question, paths};
+use saylau_manifest::manifest::{ColumnName, ElectionFormat, OneOrMany, SourceFormat};
 use saylau_tally::annulment::{AnnulledStation, Area};
 use saylau_tally::count::StationCount;
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::text::Id;
-use toml_edit::{Item, Table, Value};
+use toml::Spanned;
 
 use super::Addition;
 use super::papers::MappedContest;
-use super::sources::{column, counted_sources, drop_totals, set_columns, skip_stations};
-use crate::amend::text::{ElectionText, get_str, items};
+use super::sources::{skip_stations, station_columns};
+use crate::amend::format::{ElectionEdits, key};
 use crate::amend::{Editor, single};
 use crate::contests::{counted_stations, is_second_round};
 use crate::names::{match_key, names_match, quoted_names};
-use crate::request::{ask, option_error};
+use crate::request::{Decisions, ask, option_error};
 
 /// The old and the new count of a station.
 pub(super) type Replaced = (StationCount, StationCount);
@@ -45,11 +45,16 @@ fn is_in_other_region(old: &StationCount, new: &StationCount) -> bool {
 }
 
 /// Returns the kind of place that a source's rows describe, or `None` if the place comes only from the file name.
-fn level(source: &Table) -> Option<&'static str> {
-    let text = |name: &Value| name.clone().decorated("", "").to_string();
-    let last = items(column(source, "station")).pop().filter(|name| !name.is_inline_table())?;
-    let is_area = |area: &&str| column(source, area).is_some_and(|name| text(name) == text(&last));
-    ["constituency", "region"].into_iter().find(is_area).or(Some("station"))
+fn level(source: &mut SourceFormat) -> Option<Area> {
+    let last = Some(station_columns(source).pop().filter(|name| !matches!(name.get_ref(), ColumnName::File(_)))?);
+    let keys = source.keys();
+    Some(if *keys.constituency == last {
+        Area::Constituency
+    } else if *keys.region == last {
+        Area::Region
+    } else {
+        Area::Station
+    })
 }
 
 /// Returns the file and station of each row of `contest` that names a station and has no figures.
@@ -61,18 +66,15 @@ fn placeholders<'f>(findings: &'f [Finding], contest: &'f Id) -> impl Iterator<I
 }
 
 /// Makes the sources of `contest` skip the empty rows of stations that `have_figures` elsewhere.
-fn drop_placeholders(text: &mut ElectionText, findings: &[Finding], contest: &Id, have_figures: &[StationCount]) {
+fn drop_placeholders(format: &mut ElectionFormat, findings: &[Finding], contest: &Id, have_figures: &[StationCount]) {
     let have_figures: BTreeSet<&Id> = have_figures.iter().map(|station| &station.station).collect();
     let mut by_file: BTreeMap<&str, BTreeSet<&Id>> = BTreeMap::new();
     for (file, station) in placeholders(findings, contest).filter(|(_, station)| have_figures.contains(station)) {
         by_file.entry(file).or_default().insert(station);
     }
-    for source in counted_sources(text, contest) {
-        let patterns = items(source.get("files").and_then(Item::as_value));
-        let reads =
-            |file: &str| patterns.iter().filter_map(Value::as_str).any(|pattern| matches_pattern(pattern, file));
+    for source in format.counted_sources(contest) {
         let stations: BTreeSet<&Id> =
-            by_file.iter().filter(|(file, _)| reads(file)).flat_map(|(_, stations)| stations).copied().collect();
+            by_file.iter().filter(|(file, _)| source.reads(file)).flat_map(|(_, stations)| stations).copied().collect();
         if !stations.is_empty() {
             skip_stations(source, &stations);
         }
@@ -91,22 +93,32 @@ impl Editor<'_> {
         let mut is_changed = false;
         for (incoming, target) in pairs {
             is_changed |= self.align_weights(addition, incoming, target)?;
-            let stored = counted_sources(self.text_mut()?, target).map(|source| items(column(source, "station")));
-            let longest = stored.max_by_key(Vec::len).unwrap_or_default();
-            let has_column = |name: &Value| {
-                let mut tables = addition.plan.reading.tables.iter();
-                tables.all(|table| table.columns.iter().any(|column| Some(column.header.as_str()) == name.as_str()))
+            let longest = self
+                .format()
+                .counted_sources(target)
+                .into_iter()
+                .map(station_columns)
+                .max_by_key(Vec::len)
+                .unwrap_or_default();
+            let has_column = |name: &Spanned<ColumnName>| {
+                let ColumnName::Header(header) = name.get_ref() else { return false };
+                addition
+                    .plan
+                    .reading
+                    .tables
+                    .iter()
+                    .all(|table| table.columns.iter().any(|column| column.header == *header))
             };
-            let fits = longest.len() > 1 && longest.iter().all(has_column);
-            for source in counted_sources(&mut addition.text, incoming).filter(|_| fits) {
-                if items(column(source, "station")).len() < longest.len() {
-                    set_columns(source, "station", longest.clone());
-                    is_changed = true;
+            if longest.len() > 1 && longest.iter().all(has_column) {
+                for source in addition.format().counted_sources(incoming) {
+                    if station_columns(source).len() < longest.len() {
+                        (*source.keys().station, is_changed) = (Some(OneOrMany(longest.clone())), true);
+                    }
                 }
             }
         }
         if is_changed {
-            addition.loaded = addition.plan.count_with(&addition.text.to_string(), self.request)?;
+            addition.recount(self.request)?;
         }
         Ok(())
     }
@@ -126,7 +138,7 @@ impl Editor<'_> {
         for station in &stored {
             by_name.entry(station_key(&station.station)).or_default().push(station);
         }
-        let confirmation = format!("parts-overlap={}", files::file_name(addition.file.as_ref()));
+        let confirmation = format!("parts-overlap={}", paths::file_name(addition.file.as_ref()));
         let is_confirmed = self.request.reading.confirmed.contains(&confirmation);
         let (mut replaced, mut new, mut doubtful, mut areas) = (Vec::new(), Vec::new(), Vec::new(), BTreeSet::new());
         for station in &incoming_stations {
@@ -144,8 +156,8 @@ impl Editor<'_> {
                 continue;
             }
             let is_taken = |old: &&StationCount| old.station == station.station;
-            areas.extend(elsewhere.iter().any(is_taken).then_some("constituency"));
-            areas.extend(here.iter().any(is_taken).then_some("region"));
+            areas.extend(elsewhere.iter().any(is_taken).then_some(Area::Constituency));
+            areas.extend(here.iter().any(is_taken).then_some(Area::Region));
             // Once names include the region, the same number in another region is not suspicious.
             let is_doubtful = |old: &&StationCount| is_taken(old) || !is_in_other_region(old, station);
             doubtful.extend(here.iter().any(is_doubtful).then_some(&station.station));
@@ -159,12 +171,11 @@ impl Editor<'_> {
             check_all_read(addition)?;
         }
         // Rows of different levels may overlap, and so may files that name no place at all.
-        let sources = counted_sources(self.text_mut()?, target).chain(counted_sources(&mut addition.text, incoming));
-        let hierarchy: BTreeSet<Option<&str>> = sources.map(|source| level(source)).collect();
-        let has_counted_place = |station: &&StationCount| {
-            let place = mapped.constituency(station);
-            stored.iter().any(|old| Some(&old.constituency) == place)
-        };
+        let sources =
+            self.format().counted_sources(target).into_iter().chain(addition.format().counted_sources(incoming));
+        let hierarchy: BTreeSet<Option<Area>> = sources.map(level).collect();
+        let counted: BTreeSet<Option<&Id>> = stored.iter().map(|old| Some(&old.constituency)).collect();
+        let has_counted_place = |station: &&StationCount| counted.contains(&mapped.constituency(station));
         if hierarchy.len() > 1 || hierarchy.contains(&None) {
             doubtful.extend(new.iter().copied().filter(has_counted_place).map(|station| &station.station));
         }
@@ -181,26 +192,30 @@ impl Editor<'_> {
         self.check_electorate(&new, mapped, &addition.file)?;
 
         if new.is_empty() && !replaced.is_empty() {
-            addition.text.tables("source").retain(|source| get_str(source, "contest") != Some(incoming.as_str()));
+            addition.format().source.retain_mut(|source| *source.keys().contest != Some(key(incoming)));
         }
         let stations: BTreeSet<&Id> = replaced.iter().map(|(_, station)| &station.station).collect();
         let has_nothing_new = new.is_empty() && addition.loaded.counts.len() == 1;
-        for source in counted_sources(&mut addition.text, incoming).filter(|_| !has_nothing_new) {
-            if !stations.is_empty() {
-                if !skip_stations(source, &stations) {
-                    return Err(option_error("--replace", msg!("new-and-counted-stations")));
+        if !has_nothing_new {
+            for source in addition.format().counted_sources(incoming) {
+                if !stations.is_empty() {
+                    if !skip_stations(source, &stations) {
+                        return Err(option_error("--replace", msg!("new-and-counted-stations")));
+                    }
+                    // The importer has checked the totals, and they include rows that are now skipped.
+                    source.skip_totals();
                 }
-                drop_totals(source);
-            }
-            let prefix = areas.iter().filter_map(|area| column(source, area).cloned());
-            let columns: Vec<Value> = prefix.chain(items(column(source, "station"))).collect();
-            if !areas.is_empty() {
-                set_columns(source, "station", columns);
+                let keys = source.keys();
+                let prefix = [(Area::Constituency, &*keys.constituency), (Area::Region, keys.region)]
+                    .into_iter()
+                    .filter(|(area, _)| areas.contains(area));
+                for column in prefix.rev().filter_map(|(_, column)| column.clone()) {
+                    keys.station.get_or_insert_default().0.insert(0, column);
+                }
             }
         }
-        drop_placeholders(&mut addition.text, &addition.loaded.findings, incoming, &stored);
-        let findings = self.loaded.findings.clone();
-        drop_placeholders(self.text_mut()?, &findings, target, &incoming_stations);
+        drop_placeholders(&mut addition.plan.draft.format, &addition.loaded.findings, incoming, &stored);
+        drop_placeholders(&mut self.plan.draft.format, &self.loaded.findings, target, &incoming_stations);
         Ok((new.len(), replaced))
     }
 
@@ -226,7 +241,25 @@ impl Editor<'_> {
                 })
             })
         };
-        let annulled: Vec<_> = incoming_stations.iter().filter(is_annulled).map(|new| &new.station).collect();
+        // From the day of a repeat voting on, a replacement applies to its figures.
+        let Decisions { replace, day, .. } = self.request.decisions;
+        let repeated = contest
+            .annulments
+            .iter()
+            .filter(|annulment| *replace && annulment.repeat_date.is_some_and(|repeat| Some(repeat) <= *day));
+        let repeated: Vec<&AnnulledStation> =
+            repeated.flat_map(|annulment| &annulment.stations).filter(|old| old.repeated).collect();
+        let is_replaced = |new: &StationCount| {
+            repeated.iter().any(|old| {
+                mapped.constituency(new) == Some(&old.constituency) && may_be_same(&old.station, &new.station)
+            })
+        };
+        let annulled: Vec<_> = incoming_stations
+            .iter()
+            .filter(is_annulled)
+            .filter(|new| !is_replaced(new))
+            .map(|new| &new.station)
+            .collect();
         if annulled.is_empty() {
             return Ok(());
         }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
 use saylau_i18n::message::msg;
-use saylau_ingest::checks::Check;
+use saylau_ingest::Check;
 use saylau_ingest::import::{Answer, Argument, ImportError, Question};
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election, Party, Region, Role, Round};
 use saylau_tally::finding::Code;

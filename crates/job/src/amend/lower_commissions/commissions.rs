@@ -3,11 +3,10 @@
 use std::collections::BTreeSet;
 
 use saylau_i18n::message::msg;
-use saylau_ingest::import::{ImportError, files, words};
+use saylau_ingest::import::{ImportError, paths, words};
 use saylau_manifest::LowerCommission;
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_tally::text::Id;
-use serde::Deserialize;
 
 use crate::names::match_key;
 use crate::request::Request;
@@ -17,7 +16,7 @@ use crate::side_tables::members::Members;
 /// Reads the tables of `--lower-commissions`, skipping any public key files among them.
 pub(super) fn published(request: &Request) -> Result<Vec<LowerCommission>, ImportError> {
     let (mut all, mut seen) = (Vec::new(), BTreeSet::new());
-    for path in files::expand(&request.hierarchy.lower_commissions)?
+    for path in paths::expand(&request.hierarchy.lower_commissions)?
         .iter()
         .filter(|path| path.extension() != Some("pub".as_ref()))
     {
@@ -65,13 +64,4 @@ fn by_part(table: &SideTable) -> Result<Vec<(Id, SideTable)>, Error> {
         has_signatures: false,
     };
     Ok(parts.into_iter().map(|(part, rows)| (part, subtable(&rows))).collect())
-}
-
-/// Returns the lower commissions listed in an `election.toml`.
-pub(super) fn stored(toml: &str) -> Vec<LowerCommission> {
-    #[derive(Deserialize)]
-    struct File {
-        lower_commission: Vec<LowerCommission>,
-    }
-    toml::from_str(toml).map_or_default(|file: File| file.lower_commission)
 }

@@ -12,10 +12,12 @@ mod write;
 use std::collections::BTreeSet;
 
 use saylau_i18n::message::msg;
-use saylau_ingest::checks::Check;
-use saylau_ingest::import::{Answer, Argument, ImportError};
+use saylau_ingest::Check;
+use saylau_ingest::import::{Answer, Argument, Draft, ImportError};
 use saylau_manifest::LowerCommission;
-use saylau_manifest::manifest::{ElectionFormat, Name, unspanned};
+use saylau_manifest::manifest::{
+    BallotPaper, BelowFormat, Columns, ElectionFormat, LawFormat, Name, ReadingFormat, unspanned,
+};
 use saylau_sources::input::InputPath;
 use saylau_tally::Threshold;
 use saylau_tally::election::Election;
@@ -23,17 +25,16 @@ use saylau_tally::finding::Code;
 use saylau_tally::law::Edition;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::{Language, Text};
-use toml_edit::{InlineTable, Table, value};
 
 use self::combined::{CombinedElection, Renamed, is_alike};
 use self::submissions::Submission;
 use super::Editor;
-use super::text::{ElectionText, get_str, has_values};
+use super::format::extend_unique;
 use crate::contests::is_second_round;
 use crate::lower_results::PartResult;
 use crate::paths::{about_path, is_election_folder};
 use crate::plan::Plan;
-use crate::request::{Request, ask, law_format, option_error};
+use crate::request::{Request, ask, option_error};
 use crate::signed_results::{is_result, results_in};
 
 /// Returns `true` if the request combines the results of lower commissions.
@@ -79,18 +80,21 @@ pub(crate) fn plan(request: &Request) -> Result<Plan, ImportError> {
     let id = if is_shared { model.id.to_string() } else { format!("election-{}", model.date) };
     let id = request.choices.id.clone().unwrap_or(id);
     let title = request.choices.title.as_ref().map_or_else(|| title(model, &signed, &id), Text::same);
-    let manifest = ElectionFormat {
+    let mut format = ElectionFormat {
         part: part.map(|part| unspanned(Name(Text::same(part)))),
         lower_commission: commissions.iter().cloned().map(unspanned).collect(),
-        law: law_format(edition(&signed, request)?, quorum(&signed, request)?),
+        law: LawFormat::new(edition(&signed, request)?, quorum(&signed, request)?),
         ..ElectionFormat::new(id, model.date, title)
     };
-    let (mut text, mut files) = (ElectionText::parse(&manifest.to_toml())?, Vec::new());
-    add_results(&all, &mut CombinedElection::new(empty, [].into(), request), &mut text, &mut files, request)?;
-
-    let toml = text.to_string();
-    let count = request.digests.load(&toml, &files, &request.options);
-    let mut plan = Plan::new(toml, files, count);
+    let mut files = Vec::new();
+    add_results(&all, &mut CombinedElection::new(empty, [].into(), request), &mut format, &mut files, request)?;
+    let mut plan = Plan::new(
+        Draft { format, open: Vec::new() },
+        files,
+        Err(saylau_ingest::Error::internal("not counted yet")),
+        request,
+    );
+    plan.count = plan.recount(request);
     plan.note(msg!("parts-read", results = given, commissions = commissions.len()));
     Editor::amend(plan, request)
 }
@@ -156,7 +160,7 @@ fn quorum(signed: &[&PartResult], request: &Request) -> Result<Option<Threshold>
 fn add_results(
     all: &[Submission],
     combined: &mut CombinedElection,
-    text: &mut ElectionText,
+    format: &mut ElectionFormat,
     files: &mut Vec<(InputPath, String)>,
     request: &Request,
 ) -> Result<(), ImportError> {
@@ -170,19 +174,15 @@ fn add_results(
             renamed.names.insert(received.part().unwrap_or_default().to_owned(), commission.part.to_string());
             if submission.is_signed && matches_request(received, request) {
                 combined.add(received, submission.is_runoff, &mut renamed)?;
-                record_guesses(received, text);
+                extend_unique(&mut format.reading, [guesses(received)]);
             }
         }
         unused.retain(|(written, _)| submission.is_signed && !renamed.names.keys().any(|name| is_alike(name, written)));
-        let mut table = Table::from_iter([
-            ("result", value(submission.add_files(&mut taken, files))),
-            ("revision", value(saylau_manifest::PartFlags::LATEST.cast_signed())),
-        ]);
-        for (key, names) in [("contests", renamed.contests), ("names", renamed.names)] {
-            let others: InlineTable = names.into_iter().filter(|(theirs, ours)| theirs != ours).collect();
-            table.extend((!others.is_empty()).then_some((key, others)));
-        }
-        text.tables("below").push(table);
+        let [contests, names] = [renamed.contests, renamed.names]
+            .map(|names| names.into_iter().filter(|(theirs, ours)| theirs != ours).collect());
+        let (result, revision) =
+            (unspanned(submission.add_files(&mut taken, files)), Some(unspanned(saylau_manifest::PartFlags::LATEST)));
+        format.below.push(BelowFormat { result, commission: None, revision, contests, names });
     }
     if let Some((written, name)) = unused.first().filter(|_| !all.is_empty()) {
         return Err(option_error(&Argument::same(written, name).to_string(), msg!("part-name-unknown")));
@@ -190,27 +190,25 @@ fn add_results(
     if request.details.second_date.is_some() && combined.days.is_empty() {
         return Err(option_error("--second-date", msg!("no-runoff-parts")));
     }
-    for commission in text.tables("lower_commission").iter_mut().filter(|_| !request.reading.columns.is_empty()) {
-        commission.insert("own_numbers", value(true));
+    for commission in &mut format.lower_commission {
+        commission.get_mut().own_numbers |= !request.reading.columns.is_empty();
     }
-    combined.write(&before, text);
+    combined.write(&before, format)?;
     options::check_listed(&combined.election.contests, request)
 }
 
-/// Records the guesses made while reading a part, because the combined result depends on them.
-fn record_guesses(received: &PartResult, text: &mut ElectionText) {
-    let columns = premise(received, "columns").filter(|columns| *columns == "guessed").unwrap_or("stated");
-    let paper = premise(received, "ballot_paper").filter(|paper| *paper == "as-found").unwrap_or("given");
-    let (keys, readings) = ([("columns", columns), ("ballot_paper", paper)], text.tables("reading"));
-    if !readings.iter().any(|known| has_values(known, &keys)) {
-        readings.push(Table::from_iter(keys));
-    }
+/// Returns the guesses made while reading a part, because the combined result depends on them.
+fn guesses(received: &PartResult) -> ReadingFormat {
+    let columns = if premise(received, "columns") == Some("guessed") { Columns::Guessed } else { Columns::Stated };
+    let paper =
+        if premise(received, "ballot_paper") == Some("as-found") { BallotPaper::AsFound } else { BallotPaper::Given };
+    ReadingFormat { columns, ballot_paper: Some(paper), ..ReadingFormat::default() }
 }
 
 impl Plan {
     /// Returns `true` if the plan combines the results of lower commissions.
     pub(crate) fn has_lower_commissions(&self) -> bool {
-        !commissions::stored(&self.toml).is_empty()
+        !self.draft.format.lower_commission.is_empty()
     }
 }
 
@@ -218,11 +216,12 @@ impl Editor<'_> {
     /// Adds the results that were passed along with a stored election. Each replaces the result that it supersedes.
     pub(super) fn apply_results(&mut self) -> Result<(), ImportError> {
         let request = self.request;
-        if !self.plan.is_stored {
+        if !self.plan.is_stored() {
             return Ok(());
         }
         let (folders, paths): (Vec<_>, Vec<_>) = request.paths.iter().cloned().partition(is_election_folder);
-        let commissions = commissions::stored(&self.plan.toml);
+        let commissions =
+            Vec::from_iter(self.plan.draft.format.lower_commission.iter().map(|own| own.get_ref().clone()));
         let Some(folder) = folders.first().filter(|_| !commissions.is_empty()) else {
             return paths.iter().all(|path| results_in(path).is_empty()).ok_or(msg!("no-lower-commissions").into());
         };
@@ -237,15 +236,15 @@ impl Editor<'_> {
         });
         let mut combined = CombinedElection::new(self.loaded.election.clone(), days.collect(), request);
         let mut files = std::mem::take(&mut self.plan.files);
-        let text = self.text_mut()?;
-        text.tables("below").retain(|table| {
-            let earlier = get_str(table, "result").and_then(|place| submissions::open(&folder.join(place)).ok()?);
+        let format = self.format();
+        format.below.retain(|below| {
+            let earlier = submissions::open(&folder.join(below.result.get_ref())).ok().flatten();
             let Some(earlier) = earlier.filter(|earlier| keep_stored(earlier, &mut all)) else { return false };
             combined.remember_question(&earlier);
             true
         });
         submissions::drop_superseded(&mut all);
-        add_results(&all, &mut combined, text, &mut files, request)?;
+        add_results(&all, &mut combined, format, &mut files, request)?;
         self.plan.files = files;
         Ok(self.count_corrected()?)
     }

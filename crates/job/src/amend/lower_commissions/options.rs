@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use saylau_i18n::message::msg;
-use saylau_ingest::checks::Check;
+use saylau_ingest::Check;
 use saylau_ingest::import::{ByProfile, ImportError};
 use saylau_sources::alike::fold;
 use saylau_tally::Kind;

@@ -6,8 +6,8 @@ use std::path::Path;
 
 use rayon::prelude::*;
 use saylau_i18n::message::msg;
-use saylau_ingest::checks::Check;
-use saylau_ingest::import::files::free;
+use saylau_ingest::Check;
+use saylau_ingest::import::paths::free;
 use saylau_ingest::import::{Answer, ImportError};
 use saylau_manifest::LowerCommission;
 use saylau_sources::error::Error;

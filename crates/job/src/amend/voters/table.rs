@@ -3,16 +3,17 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_i18n::message::msg;
-use saylau_ingest::checks::Check;
+use saylau_ingest::Check;
 use saylau_ingest::import::{ImportError, Role, words};
+use saylau_manifest::manifest::{
+    ColumnName, DelimiterFormat, NumbersFormat, RegisterColumnsFormat, RegisterFormat, SkipFormat, unspanned,
+};
 use saylau_sources::alike::fold;
 use saylau_sources::error::Error;
 use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::election::Contest;
 use saylau_tally::text::Id;
-use toml_edit::{Array, InlineTable, Table, Value, value};
 
-use crate::amend::text::{column_position, number, serialized, sparse_table};
 use crate::contests::all_papers;
 use crate::names::{area_key, quoted_names};
 use crate::request::Request;
@@ -280,28 +281,30 @@ impl VoterTable {
 
     /// Builds the `[register]` table with this table's CSV dialect and number format. `file` is its name in the
     /// election folder.
-    pub(super) fn as_register(&self, file: &str) -> Table {
-        let (dialect, skip_rows) = (&self.source.opening, self.source.skip_rows);
+    pub(super) fn as_register(&self, file: String, columns: RegisterColumnsFormat) -> RegisterFormat {
+        let (opening, skip_rows) = (&self.source.opening, self.source.skip_rows);
         let totals =
             self.source.rows.iter().filter_map(|row| Self::total(row).map(|index| (index, row[index].as_str())));
         let skip = |(index, cell): (usize, &str)| {
-            InlineTable::from_iter([("column", Value::from(column_position(index))), ("equals", cell.into())])
+            let equals = Some([cell.to_owned()].into_iter().collect());
+            unspanned(SkipFormat {
+                column: unspanned(ColumnName::Position(index + 1)),
+                equals,
+                starts_with: None,
+                empty: None,
+            })
         };
-        let skip: Array = totals.collect::<BTreeSet<_>>().into_iter().map(skip).collect();
-        let numbers = words::number_format(self.rows().map(|row| row[self.column].as_str()));
-        let marks = [("thousands", numbers.thousands), ("decimal", numbers.decimal)];
-        let marks: InlineTable = marks.into_iter().filter_map(|(key, mark)| Some((key, mark?.to_string()))).collect();
-        let delimiter =
-            if dialect.delimiter == b'\t' { "tab".to_owned() } else { char::from(dialect.delimiter).to_string() };
-        sparse_table([
-            ("file", Some(value(file))),
-            ("encoding", dialect.encoding.as_ref().and_then(serialized)),
-            ("sheet", dialect.sheet.as_deref().map(value)),
-            ("delimiter", (dialect.delimiter != b',').then(|| value(delimiter))),
-            ("skip_rows", (skip_rows > 0).then(|| number(skip_rows))),
-            ("header_rows", (!self.has_header).then(|| number(0))),
-            ("skip", (!skip.is_empty()).then(|| value(skip))),
-            ("numbers", (!marks.is_empty()).then(|| value(marks))),
-        ])
+        RegisterFormat {
+            encoding: opening.encoding,
+            sheet: opening.sheet.clone(),
+            delimiter: DelimiterFormat::from_byte(opening.delimiter).unwrap_or_default(),
+            skip_rows: (skip_rows > 0).then_some(skip_rows),
+            header_rows: (!self.has_header).then_some(0),
+            skip: totals.collect::<BTreeSet<_>>().into_iter().map(skip).collect(),
+            numbers: NumbersFormat::from_numbers(words::number_format(
+                self.rows().map(|row| row[self.column].as_str()),
+            )),
+            ..RegisterFormat::new(file, columns)
+        }
     }
 }

@@ -15,13 +15,12 @@ mod walk;
 
 use std::ops::Range;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Mutex, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
 
 use self::columnar::Rows;
-pub use self::summary::{MAX_PATTERNS, Summary, pattern};
 use self::table::{Sums, Table};
-pub use self::walk::plain_weight;
 use self::walk::{KeyBuilder, Number, Row, Visitor, Walker};
+use super::bitmap::Series;
 use crate::ballots::blocks::Block;
 use crate::ballots::duplicates::Duplicates;
 use crate::ballots::numbers::{Marker, NumberSet};
@@ -30,6 +29,9 @@ use crate::ballots::schedule::InputStats;
 use crate::ballots::{Error, Input, Settings, pipeline};
 use crate::lock;
 use crate::sheet::line_ends;
+
+pub use self::summary::{MAX_PATTERNS, Summary, pattern};
+pub use self::walk::plain_weight;
 
 /// The number of markers per thread. Rows may alternate between series, and a marker is fast only while it stays on one
 /// series.
@@ -109,6 +111,8 @@ pub struct Groups {
     /// The group indices, sorted by input and first row.
     order: Vec<u32>,
     has_repeats: bool,
+    /// The ballot numbers, unless some of them or of the voters were hashed.
+    series: Option<Vec<Arc<Series>>>,
     days: days::Counts,
     summaries: Vec<Summary>,
 }
@@ -170,8 +174,9 @@ pub fn group(
         merge(&mut local)?;
     }
     let table = shared.into_inner().unwrap_or_else(PoisonError::into_inner);
+    let series = number_set.all_series();
     let (order, has_repeats) = (table.sorted_indices(), !number_set.into_duplicates()?.is_empty());
-    Ok(Groups { pass, stats, key_builders, table, order, has_repeats, days, summaries })
+    Ok(Groups { pass, stats, key_builders, table, order, has_repeats, series, days, summaries })
 }
 
 /// A visitor that adds the rows of a block to their groups.
@@ -249,6 +254,15 @@ impl Groups {
     /// Returns `true` if a ballot number or a voter occurs twice across all inputs, or two have the same hash.
     pub fn has_repeats(&self) -> bool {
         self.has_repeats
+    }
+
+    /// Returns `false` if no ballot number or voter of these inputs occurs in those of another pass.
+    pub fn may_share_numbers(&self, other: &Self) -> bool {
+        match (&self.series, &other.series) {
+            (Some(own), Some(others)) => own.iter().any(|own| others.iter().any(|other| own.overlaps(other))),
+            (Some(series), None) | (None, Some(series)) => !series.is_empty(),
+            (None, None) => true,
+        }
     }
 
     /// Returns what an input has in the cells that its groups lack.

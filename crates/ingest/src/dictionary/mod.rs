@@ -1,0 +1,8 @@
+//! What headers, cells and names mean, and which names are alike. No stored election is counted by these rules.
+
+pub(crate) mod alike;
+pub(crate) mod alike_index;
+pub(crate) mod cells;
+pub(crate) mod names;
+pub(crate) mod role;
+pub mod words;

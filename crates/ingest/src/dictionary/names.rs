@@ -1,0 +1,34 @@
+//! Compares names.
+
+use saylau_sources::alike::fold;
+use saylau_tally::election::Role as OptionRole;
+
+use super::words;
+
+/// Returns a key that is equal for names that differ only in case, punctuation and look-alike letters.
+pub(crate) fn key(name: &str) -> String {
+    let mut key = fold(name);
+    if key.is_empty() || name.contains(['%', '\\', '?']) {
+        return name.to_owned();
+    }
+    // Only these distinguish `5Ә` from `5А`, and `C++` from `C`.
+    let single = name.split(|letter: char| !letter.is_alphabetic()).filter(|word| word.chars().count() == 1);
+    key.extend(single.flat_map(kazakh_letters));
+    key.push_str(&name[name.trim_end_matches(['+', '#']).len()..]);
+    key
+}
+
+/// Returns, in upper case, the letters of a name that [`key`] folds to Russian ones.
+pub(crate) fn kazakh_letters(name: &str) -> impl Iterator<Item = char> {
+    name.chars().flat_map(char::to_uppercase).filter(|letter| "ӘҒҚҢӨҰҮҺ".contains(*letter))
+}
+
+/// Returns `true` if a name has both capital and small letters.
+pub(crate) fn is_mixed_case(name: &str) -> bool {
+    name.contains(char::is_lowercase) && name.contains(char::is_uppercase)
+}
+
+/// Returns `true` unless a name is one that any ballot paper may have, such as "against all".
+pub(crate) fn is_contender(name: &str) -> bool {
+    words::option_role(name) == OptionRole::Contender && !words::is(name, "others")
+}

@@ -1,0 +1,233 @@
+//! Checks the figures of a count against each other, and against the totals that the files state.
+
+use saylau_i18n::message::{Message, msg};
+use saylau_tally::count::{Account, ContestCount, StationCount};
+use saylau_tally::finding::{Code, Finding, Severity};
+use saylau_tally::sort::CompactSort;
+
+use super::asker::with_option;
+use super::question::{Answer, ImportError};
+use super::{Asker, Check};
+use crate::count::findings::controls::last_component;
+use crate::count::loaded::Loaded;
+use crate::count::unstated::ballots_cast;
+use crate::dictionary::role::Role;
+use crate::dictionary::words;
+use crate::table::figures::stated_total;
+use crate::table::paths::file_name;
+use crate::table::{Shape, Table};
+
+pub(super) fn check(loaded: &Loaded, tables: &[Table], asker: &mut Asker) {
+    for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {
+        if contest.votes_each == 1 {
+            check_unexplained(count, tables, asker);
+        }
+        check_unnumbered(count, tables, asker);
+    }
+    for finding in &loaded.findings {
+        let station = finding.station.as_ref().map_or("", |station| station.as_str());
+        if finding.code == Code::VoterRepeated
+            && !loaded.acceptances.iter().any(|acceptance| acceptance.covers(finding))
+        {
+            let answers = [
+                ("first", msg!("choice-keep-first")),
+                ("last", msg!("choice-keep-last")),
+                ("every", msg!("choice-keep-all")),
+            ];
+            let answers = answers.map(|(keep, meaning)| with_option("keep", keep, meaning));
+            asker.ask(Check::BallotRepeated, place(finding, tables), msg!("ask-repeated-voter"), answers);
+        } else if let Some(names) = finding.text("names").filter(|_| finding.code == Code::NamesAlike) {
+            let advice = Answer::advice(msg!("hint-spell-consistently"));
+            let place = place_of_station(names.split(['“', '”']).nth(1).unwrap_or(names), tables);
+            asker.doubt(
+                Check::NamesAlike,
+                place,
+                msg!("ask-lookalike-names", names),
+                [advice],
+                "places",
+                msg!("choice-different"),
+            );
+        } else if finding.code == Code::StationSumOfOthers
+            && finding.severity != Severity::Blocking
+            && (words::is(station, "country") || !is_round(loaded, finding))
+        {
+            ask_about_station(station, msg!("ask-sum-station", station), tables, asker);
+        }
+    }
+    if let ([count], [table]) = (&loaded.counts[..], tables) {
+        check_stated(table, count, loaded.election.contests[0].votes_each, asker);
+    }
+}
+
+/// Returns the place of a finding, with the file named as the user gave it.
+pub(super) fn place(finding: &Finding, tables: &[Table]) -> String {
+    let Some(place) = &finding.place else { return String::new() };
+    let table = tables.iter().find(|table| table.stored_name == place.file);
+    table.map_or_else(|| format!("{}:{}", place.file, place.line), |table| table.head.at(place.line))
+}
+
+/// Returns `true` if all figures at the station of a finding are multiples of ten.
+fn is_round(loaded: &Loaded, finding: &Finding) -> bool {
+    let counts = loaded.counts.iter().filter(|count| Some(&count.contest) == finding.contest.as_ref());
+    let mut stations =
+        counts.flat_map(|count| &count.stations).filter(|station| Some(&station.station) == finding.station.as_ref());
+    stations.all(|station| {
+        station
+            .count
+            .votes
+            .iter()
+            .copied()
+            .chain(station.count.accounts.values().map(|figure| figure.sum))
+            .all(|figure| figure % 10 == 0)
+    })
+}
+
+/// Returns the table, column and location at which a table of totals names a station.
+fn find<'t>(station: &str, tables: &'t [Table]) -> Option<(&'t Table, usize, String)> {
+    let name = last_component(station);
+    let columns = tables
+        .iter()
+        .flat_map(|table| table.columns_where(Role::is_place).into_iter().map(move |column| (table, column)));
+    let mut columns = columns.filter(|(table, _)| table.shape != Some(Shape::Ballots));
+    let (table, column) =
+        columns.find(|(table, column)| table.rows.columns[*column].values.iter().any(|cell| cell == name))?;
+    Some((table, column, table.place_of(column, |cell| cell == name)))
+}
+
+fn place_of_station(station: &str, tables: &[Table]) -> String {
+    find(station, tables)
+        .map(|(.., place)| place)
+        .or_else(|| Some(tables.first()?.head.name.clone()))
+        .unwrap_or_default()
+}
+
+fn ask_about_station(station: &str, text: Message, tables: &[Table], asker: &mut Asker) {
+    let name = last_component(station);
+    let skipped = find(station, tables)
+        .map(|(table, column, _)| Answer::new([table.skip_option(column, name)], msg!("choice-is-sum")));
+    asker.doubt(
+        Check::StationIsTotal,
+        place_of_station(station, tables),
+        text,
+        skipped,
+        station,
+        msg!("choice-is-station"),
+    );
+}
+
+/// Returns the sum of a station's votes.
+pub(super) fn votes(station: &StationCount) -> u128 {
+    station.count.votes.iter().copied().map(u128::from).sum()
+}
+
+/// Asks about a station without a number that sums those named after it, or is much larger than all numbered ones.
+fn check_unnumbered(count: &ContestCount, tables: &[Table], asker: &mut Asker) {
+    let is_numbered = |station: &&StationCount| last_component(station.station.as_str()).contains(char::is_numeric);
+    let (mut numbered, others): (Vec<_>, Vec<_>) = count.stations.iter().partition(is_numbered);
+    numbered.compact_sort_by_key(|station| station.station.as_str());
+    let largest = numbered.iter().copied().map(votes).max().filter(|_| numbered.len() > others.len());
+    for station in others.into_iter().filter(|_| !numbered.is_empty()) {
+        let name = station.station.as_str();
+        // `Oakton` may sum `Oakton 1` and `Oakton 2`.
+        let after = &numbered[numbered.partition_point(|other| other.station.as_str() < name)..];
+        let parts: Vec<u128> = after
+            .iter()
+            .take_while(|other| other.station.as_str().starts_with(name))
+            .map(|other| votes(other))
+            .collect();
+        let text = if parts.len() > 1 && votes(station) == parts.iter().sum() {
+            msg!("ask-sum-station", station = name)
+        } else if largest.is_some_and(|largest| 2 * votes(station) >= 3 * largest.max(1)) {
+            msg!("ask-oversized-station", name)
+        } else {
+            continue;
+        };
+        if find(name, tables).is_some() {
+            ask_about_station(name, text, tables, asker);
+        }
+    }
+}
+
+/// Asks if over a tenth of the ballots are neither votes nor stated to be invalid.
+fn check_unexplained(count: &ContestCount, tables: &[Table], asker: &mut Asker) {
+    let lacking = || count.stations.iter().filter(|station| !station.count.accounts.contains_key(&Account::Invalid));
+    let sums =
+        lacking().filter_map(|station| Some((u128::from(station.count.account(Account::InBoxes)?), votes(station))));
+    let (ballots, votes) = sums.fold((0, 0), |(ballots, votes), own| (ballots + own.0, votes + own.1));
+    if let Some(first) = lacking().next().filter(|_| 10 * votes < 9 * ballots) {
+        let text = msg!("ask-mostly-invalid", ballots = ballots.to_string(), votes = votes.to_string());
+        let advice = Answer::advice(msg!("hint-add-candidate-votes"));
+        asker.doubt(
+            Check::TotalDiffers,
+            place_of_station(first.station.as_str(), tables),
+            text,
+            [advice],
+            "ballots",
+            msg!("choice-are-invalid"),
+        );
+    }
+}
+
+/// Compares the count with the totals above or below its table.
+fn check_stated(table: &Table, count: &ContestCount, votes_each: u64, asker: &mut Asker) {
+    for row in table.head.titles.iter().chain(&table.notes) {
+        let Some((account, stated)) = stated_total(row) else { continue };
+        let figure = |station: &StationCount| match account {
+            Account::InBoxes | Account::Issued => Some(ballots_cast(&station.count, votes_each)),
+            Account::Valid if votes_each == 1 => station.count.votes_cast().ok(),
+            Account::Invalid | Account::Blank => station.count.account(account).or(Some(0)),
+            _ => station.count.account(account),
+        };
+        let counted: Option<u128> = count.stations.iter().map(|station| figure(station).map(u128::from)).sum();
+        if let Some(counted) = counted.filter(|counted| *counted != u128::from(stated)) {
+            let text = msg!("ask-stated-figure", stated, account = account.name(), counted = counted.to_string());
+            let advice = Answer::advice(msg!("hint-copy-figure"));
+            asker.doubt(
+                Check::TotalDiffers,
+                table.head.at(row.line),
+                text,
+                [advice],
+                &file_name(&table.head.path),
+                msg!("choice-table-right"),
+            );
+        }
+    }
+}
+
+/// Checks that no station has over 5% more votes than voters. Call it once corrections and voters are entered.
+///
+/// # Errors
+///
+/// Returns the questions about such stations.
+pub fn check_voters(loaded: &Loaded) -> Result<(), ImportError> {
+    let mut asker = Asker::new(loaded.confirmed.clone());
+    for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {
+        // The engine's own finding may stop the count, or have been accepted.
+        let blocking = loaded
+            .findings
+            .iter()
+            .filter(|finding| finding.severity == Severity::Blocking && finding.contest.as_ref() == Some(&contest.id));
+        let blocked: std::collections::BTreeSet<_> = blocking.map(|finding| finding.station.as_ref()).collect();
+        for station in count.stations.iter().filter(|station| !blocked.contains(&Some(&station.station))) {
+            let Some(voters) = station.count.account(Account::OnList).filter(|voters| *voters > 0) else { continue };
+            let (name, cast) = (station.station.as_str(), votes(station));
+            if 100 * cast > 105 * u128::from(voters) * u128::from(contest.votes_each) {
+                let finding = loaded
+                    .findings
+                    .iter()
+                    .find(|finding| finding.station.as_ref() == Some(&station.station) && finding.place.is_some());
+                let text = msg!("ask-votes-exceed-voters", name, cast = cast.to_string(), voters);
+                let advice = Answer::advice(msg!("hint-correct-figure"));
+                asker.doubt(
+                    Check::VotersDiffer,
+                    finding.map_or_default(|finding| place(finding, &[])),
+                    text,
+                    [advice],
+                    name,
+                    msg!("choice-is-right"),
+                );
+            }
+        }
+    }
+    asker.finish()
+}
