@@ -269,7 +269,7 @@ def find_programs(arguments: argparse.Namespace) -> dict[str, list[str]]:
     if arguments.library:
         programs["library"] = [str(arguments.library.resolve())]
     if shutil.which("node"):
-        programs["verifier"] = ["node", str(ROOT / "tests/second_program/verify.mjs")]
+        programs["verifier"] = ["node", str(ROOT / "tests/web_verifier/verify.mjs")]
     if arguments.page:
         os.environ.update(SAYLAU=programs["saylau"][0], PAGE=str(arguments.page.resolve()))
         programs["browser"] = ["node", str(ROOT / "tests/browser/web-speed.mjs")]

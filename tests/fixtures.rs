@@ -14,7 +14,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use libtest_mimic::{Arguments, Trial};
-use program::{Run, fixtures, saylau, saylau_with_threads};
+use program::{Run, copy_folder, fixtures, saylau, saylau_with_threads};
 use saylau_testing::{Like, stride};
 use serde::Deserialize;
 use serde_json::{Value, json};
@@ -23,6 +23,8 @@ use serde_json::{Value, json};
 #[serde(deny_unknown_fields)]
 struct Expected {
     exit: i32,
+    /// The exit code at the latest revision, if it differs.
+    latest_exit: Option<i32>,
     #[serde(default)]
     provisional: bool,
     edition: Option<String>,
@@ -96,6 +98,7 @@ fn main() -> ExitCode {
         let name = folder.strip_prefix(fixtures()).unwrap().display().to_string();
         Trial::test(name, move || {
             check(&folder, index.is_multiple_of(stride(8)));
+            check_at_latest_revision(&folder);
             Ok(())
         })
     });
@@ -114,6 +117,33 @@ fn find_elections(folder: &Path, found: &mut Vec<PathBuf>) {
         let path = entry.unwrap().path();
         if path.is_dir() {
             find_elections(&path, found);
+        }
+    }
+}
+
+/// Checks that a fixture that states no revision, and so has the first, gives the same result at the latest.
+fn check_at_latest_revision(folder: &Path) {
+    let expected: Expected = toml::from_str(&fs::read_to_string(folder.join("expected.toml")).unwrap()).unwrap();
+    let Ok(text) = fs::read_to_string(folder.join("election.toml")) else { return };
+    if text.lines().any(|line| line.starts_with("revision")) {
+        return;
+    }
+    let scratch = tempfile::tempdir().unwrap();
+    let (copy, out) = (scratch.path().join("election"), scratch.path().join("out"));
+    copy_folder(folder, &copy);
+    let text =
+        format!("revision = {}\n{}", saylau_manifest::ElectionFlags::LATEST, text.trim_start_matches('\u{feff}'));
+    fs::write(copy.join("election.toml"), text).unwrap();
+    let law = expected.edition.iter().flat_map(|edition| ["--law", edition]).map(OsStr::new);
+    let run = saylau(["certify".as_ref(), copy.as_os_str(), "--out".as_ref(), out.as_os_str()].into_iter().chain(law));
+    assert_exit(&run, expected.latest_exit.unwrap_or(expected.exit));
+    if run.code == Some(0) {
+        let record: Value = serde_json::from_slice(&fs::read(out.join("record.json")).unwrap()).unwrap();
+        for outcome in &expected.outcome {
+            assert_outcome(outcome, &record);
+        }
+        if let Some(count) = &expected.count {
+            assert_count(count, &record);
         }
     }
 }

@@ -1,6 +1,6 @@
-//! Runs the Node.js scripts in `tests/second_program/`, which test `verify.html`.
+//! Runs the Node.js scripts in `tests/web_verifier/`, which test `verify.html`.
 //!
-//! They are skipped with a notice if Node.js is not on the `PATH`, unless `SECOND_PROGRAM_REQUIRED` is set, as in
+//! They are skipped with a notice if Node.js is not on the `PATH`, unless `WEB_VERIFIER_REQUIRED` is set, as in
 //! `.ci/run`.
 
 use std::path::Path;
@@ -21,12 +21,12 @@ static VERSION: LazyLock<Option<u32>> = LazyLock::new(|| {
 pub(crate) fn script(name: &str) -> Option<Command> {
     if *VERSION < Some(MIN_VERSION) {
         let message = format!("the tests of verify.html need Node.js {MIN_VERSION} or later on the PATH");
-        assert!(std::env::var_os("SECOND_PROGRAM_REQUIRED").is_none(), "{message}");
+        assert!(std::env::var_os("WEB_VERIFIER_REQUIRED").is_none(), "{message}");
         eprintln!("NOT TESTED: {message}");
         return None;
     }
     let mut command = Command::new("node");
-    command.arg(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/second_program").join(name));
+    command.arg(Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/web_verifier").join(name));
     command.env("SAYLAU", EXECUTABLE);
     Some(command)
 }

@@ -6,7 +6,7 @@ use saylau_ingest::{Loaded, load};
 use saylau_record::digest::sha256;
 use saylau_record::proof::{Proof, Wanted, prove};
 use saylau_record::record::read_record_at;
-use saylau_record::signatures::Standing;
+use saylau_record::signing::signatures::Standing;
 use saylau_report::{Documents, SignWith, ToSign, Verification, verify};
 use saylau_tally::text::Id;
 

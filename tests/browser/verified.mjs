@@ -3,9 +3,9 @@
 import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { CHANGES, Result } from "../second_program/changes.mjs";
-import { ROOT, filesOf, load } from "../second_program/program.mjs";
-import { makeKey, makeSignature } from "../second_program/sshsig.mjs";
+import { CHANGES, Result } from "../web_verifier/changes.mjs";
+import { ROOT, filesOf, load } from "../web_verifier/program.mjs";
+import { makeKey, makeSignature } from "../web_verifier/sshsig.mjs";
 
 const { Saylau, html } = load();
 const ROLES = ["chairperson", "deputy", "secretary", "member", "member", "member", "member"];

@@ -9,7 +9,7 @@ use saylau_testing::{Like, stride};
 
 use super::totals::Rng;
 use super::{Workdir, numbered};
-use crate::verify::second_program;
+use crate::verify::web_verifier;
 
 const DECISION: &str = "--reason Stuffing --decided-by Court --decided-on 2005-12-08";
 /// A decision under the law of July 2026, which lets a President be elected without an annulled station.
@@ -32,7 +32,7 @@ impl Workdir {
     fn amend(&self, options: &str, out: &str) -> String {
         let output = self.stdout(&format!("certify first-election {options} --out {out}"));
         self.stdout(&format!("verify {out} --inputs first-election"));
-        if let Some((is_accepted, printed)) = second_program::check(&self.path().join(out)) {
+        if let Some((is_accepted, printed)) = web_verifier::check(&self.path().join(out)) {
             assert!(is_accepted, "{printed}");
         }
         output
@@ -311,7 +311,7 @@ fn verifiers_reject_counted_station_marked_as_annulled() {
     dir.amend(&format!("--annul station=3 --votes-again no {LATER_DECISION}"), "forged");
     dir.save("forged/record.json", dir.read("forged/record.json").replace(r#""station":"3""#, r#""station":"2""#));
     assert_contains(&dir.run("verify forged", &[]).output(), &["@expected-no-annulled-votes()"]);
-    if let Some((_, printed)) = second_program::check(&dir.path().join("forged")) {
+    if let Some((_, printed)) = web_verifier::check(&dir.path().join("forged")) {
         assert_contains(&printed, &["an annulled station is not treated as its annulment says"]);
     }
 }

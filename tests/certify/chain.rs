@@ -3,8 +3,8 @@
 use std::fs;
 
 use saylau::{Election, Files, Input, Language};
-use saylau_record::private_key::PrivateKey;
 use saylau_record::record::{Record, read_record_at};
+use saylau_record::signing::private_key::PrivateKey;
 use saylau_testing::Like;
 use serde_json::Value;
 

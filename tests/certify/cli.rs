@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 use saylau_testing::{Like, assert_like};
 
-use crate::program::{Run, command, fixtures, spawn, spawn_in};
+use crate::program::{Run, command, copy_folder, fixtures, spawn, spawn_in};
 
 fn majilis_2004() -> PathBuf {
     fixtures().join("history/majilis-2004-lists")
@@ -17,14 +17,6 @@ fn certified(scratch: &Path) -> PathBuf {
     let run = spawn([Path::new("certify"), &majilis_2004(), Path::new("--out"), &out]);
     assert_eq!(run.code, Some(0), "{}", run.stderr);
     out
-}
-
-fn copy_folder(from: &Path, to: &Path) {
-    fs::create_dir_all(to).unwrap();
-    for entry in fs::read_dir(from).unwrap() {
-        let path = entry.unwrap().path();
-        fs::copy(&path, to.join(path.file_name().unwrap())).unwrap();
-    }
 }
 
 fn files(folder: &Path) -> Vec<PathBuf> {

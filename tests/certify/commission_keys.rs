@@ -1,7 +1,7 @@
 //! Tests parsing and validating the commission in `election.toml`.
 
 use saylau_ingest::{Loaded, load};
-use saylau_record::public_key::PublicKey;
+use saylau_record::signing::public_key::PublicKey;
 use saylau_sources::error::Error;
 use saylau_tally::commission::Role;
 use saylau_testing::{Like, assert_like};

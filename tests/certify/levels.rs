@@ -4,10 +4,10 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use saylau_record::private_key::PrivateKey;
 use saylau_record::record::{Record, read_record_at};
-use saylau_record::signers::commission_sha256;
-use saylau_record::sshsig;
+use saylau_record::signing::private_key::PrivateKey;
+use saylau_record::signing::signers::commission_sha256;
+use saylau_record::signing::sshsig;
 use serde_json::Value;
 use tempfile::TempDir;
 

@@ -5,8 +5,8 @@ use std::ops::RangeInclusive;
 use std::path::Path;
 
 use saylau_record::record::read_record_at;
-use saylau_record::results_csv;
-use saylau_record::signers::commission_sha256;
+use saylau_record::signing::signers::commission_sha256;
+use saylau_record::tables::results_csv;
 use saylau_testing::Like;
 
 use super::Workdir;

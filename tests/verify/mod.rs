@@ -2,7 +2,7 @@
 
 mod audit;
 mod released;
-pub(crate) mod second_program;
 mod secrecy;
 mod signatures;
 mod untrusted;
+pub(crate) mod web_verifier;

@@ -6,18 +6,19 @@ use std::path::{Path, PathBuf};
 use clap::{CommandFactory, Parser, Subcommand, ValueEnum};
 use jiff::civil::Date;
 use saylau_job::paths::{missing_output_error, sibling_result_path};
-use saylau_record::staging::parent;
+use saylau_record::disk::staging::parent;
 use saylau_report::shell_word;
 use saylau_sources::values;
 use saylau_tally::text::Language;
 
-use crate::exit::Failure;
-use crate::messages::MessageFormat;
-use crate::output::{Colour, is_captured};
-use crate::{
+use crate::commands::{
     absences, audit, bench, calendar, certify, completions, composition, diff, eligibility, example, export, generate,
-    init, inspect, law, limits, page, procedure, protocol, prove, sign, succession, tally, verify, vote,
+    init, inspect, law, page, procedure, protocol, prove, sign, succession, tally, verify, vote,
 };
+use crate::exit::Failure;
+use crate::options::limits;
+use crate::terminal::messages::MessageFormat;
+use crate::terminal::output::{Colour, is_captured};
 
 /// Counts ballots and certifies elections, under the Constitution of Kazakhstan or a custom rule.
 #[derive(Parser)]
@@ -133,7 +134,8 @@ impl Lang {
         #[cfg(windows)]
         let locale = locale.or_else(sys_locale::get_locale);
         // A locale name looks like `kk_KZ.UTF-8` or `kk-KZ`.
-        match locale.filter(|_| !is_captured()).unwrap_or_default().split(['_', '.', '@', '-']).next() {
+        let locale = if is_captured() { None } else { locale };
+        match locale.unwrap_or_default().split(['_', '.', '@', '-']).next() {
             Some("kk") => Self::Kk,
             Some("ru") => Self::Ru,
             _ => Self::En,

@@ -103,7 +103,8 @@ fn write_command(page: &mut String, seen: &mut BTreeSet<String>, command: &Comma
         let mut text = String::new();
         write_row(&mut text, argument);
         let is_repeat = !seen.insert(text.clone());
-        match argument.get_long().filter(|_| is_repeat) {
+        let long = if is_repeat { argument.get_long() } else { None };
+        match long {
             Some(long) => repeated.push(format!("`--{long}`")),
             None => rows.push_str(&text),
         }

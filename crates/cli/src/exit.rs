@@ -6,14 +6,15 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use saylau_i18n::message::{Message, ToMessage, msg};
-pub(crate) use saylau_job::Error as Failure;
 use saylau_sources::error::Error as InputError;
 use saylau_tally::text::{Language, visible_lines};
 use serde_json::{Value, json};
 
-use crate::messages::{error_json, failure_findings};
-use crate::output::{print, print_json, quiet, stderr, use_colour};
-use crate::reading::questions_json;
+use crate::terminal::messages::{error_json, failure_findings};
+use crate::terminal::output::{print, print_json, quiet, stderr, use_colour};
+use crate::terminal::reading::questions_json;
+
+pub(crate) use saylau_job::Error as Failure;
 
 /// The exit status of a command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -7,56 +7,16 @@
 #![forbid(unsafe_code)]
 #![warn(clippy::missing_errors_doc)]
 
-mod absences;
-mod advice;
 mod arguments;
-mod audit;
-mod ballots;
-mod bench;
-mod calendar;
-mod certify;
+mod commands;
 #[cfg(test)]
 mod commands_page;
-mod commission;
-mod completions;
-mod composition;
-mod decisions;
-mod diff;
-mod election_args;
-mod eligibility;
-mod example;
 mod exit;
-mod export;
-mod generate;
+mod generator;
 mod help;
-mod init;
-mod inspect;
-mod law;
-mod limits;
-mod messages;
 mod options;
-mod outcome;
-mod output;
 mod overwrite;
-mod page;
-mod patterns;
-mod procedure;
-mod progress;
-mod prompt;
-mod protocol;
-mod prove;
-mod ranked;
-mod reading;
-mod rehearsal;
-mod repeated;
-mod rules;
-mod secrecy;
-mod sign;
-mod succession;
-mod tally;
-mod verify;
-mod vote;
-mod wrap;
+mod terminal;
 
 use std::ffi::OsString;
 use std::path::Path;
@@ -71,13 +31,20 @@ use saylau_report::shell_word;
 use saylau_tally::Rule;
 use saylau_tally::text::{Language, visible};
 
-pub use crate::arguments::command_line;
 use crate::arguments::{Arguments, Command, Lang};
+use crate::commands::{
+    absences, audit, bench, calendar, certify, completions, composition, diff, eligibility, example, export, generate,
+    init, inspect, law, page, procedure, protocol, prove, sign, succession, tally, verify, vote,
+};
 use crate::exit::{Exit, Failure};
-use crate::messages::{MessageFormat, print_failure};
-use crate::output::Colour;
-use crate::prompt::Attempt;
-use crate::repeated::option_values;
+use crate::options::repeated::{self, option_values};
+use crate::options::{limits, patterns, rules};
+use crate::terminal::advice;
+use crate::terminal::messages::{MessageFormat, print_failure};
+use crate::terminal::output::{self, Colour};
+use crate::terminal::prompt::{self, Attempt};
+
+pub use crate::arguments::command_line;
 
 static HAS_THREAD_POOL: AtomicBool = AtomicBool::new(false);
 
@@ -204,7 +171,9 @@ fn dispatch(mut arguments: Arguments, raw_args: &[OsString]) -> Result<Exit, Fai
         return Err(saylau_job::contradiction("--quiet", "--steps").into());
     }
     // The command runs again after a prompt, and the global pool can be built only once.
-    if let Some(threads) = arguments.threads.filter(|_| !HAS_THREAD_POOL.swap(true, Ordering::Relaxed)) {
+    if let Some(threads) = arguments.threads
+        && !HAS_THREAD_POOL.swap(true, Ordering::Relaxed)
+    {
         rayon::ThreadPoolBuilder::new()
             .num_threads(usize::from(threads))
             .build_global()

@@ -6,10 +6,10 @@ use std::io::Read;
 use std::path::Path;
 
 use saylau_i18n::message::msg;
-
-use crate::bench::sample::CHOICES;
-use crate::exit::Failure;
 use saylau_job::paths::io_error;
+
+use crate::commands::bench::sample::CHOICES;
+use crate::exit::Failure;
 
 /// A kind of file that this program writes.
 #[derive(Clone, Copy)]

@@ -12,7 +12,7 @@ use jiff::civil::Date;
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_ingest::{load, load_files};
 use saylau_job::{lapse_warning, snapshot_folder, to_csv};
-use saylau_record::put_files::put_files;
+use saylau_record::disk::put_files::put_files;
 use saylau_sources::folder::Folder;
 use saylau_tally::count::{Account, ContestCount};
 use saylau_tally::election::{Contest, Election};

@@ -158,7 +158,7 @@ impl PersonRow {
 }
 
 /// A sheet in a list.
-pub struct Row {
+pub struct SheetRow {
     /// The station.
     pub station: Id,
     /// The contest's title, if there are several contests.
@@ -171,7 +171,7 @@ pub struct Row {
     pub again: bool,
 }
 
-impl Row {
+impl SheetRow {
     fn new(sheet: &SheetId, night: &ElectionNight, words: &Words, note: String) -> Self {
         Self {
             station: sheet.station.clone(),

@@ -69,7 +69,7 @@ fn recount(both: &mut [Browser; 2]) {
 
 /// Verifies a result with the program in its `verify.html`, if Node.js is installed.
 fn verify_in_javascript(result: &Path) {
-    let script = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/second_program/verify.mjs");
+    let script = concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/web_verifier/verify.mjs");
     match Command::new("node").arg(script).arg(result).output() {
         Ok(output) => assert!(output.status.success(), "{output:?}"),
         Err(_) => eprintln!("NOT TESTED: verify.html needs Node.js on the PATH"),

@@ -32,8 +32,11 @@ pub fn format_all(citations: &[Citation], words: &Words) -> String {
     let mut previous_act = None;
     let parts = citations.iter().map(|citation| {
         let full = format(citation, words);
-        let article =
-            full.split_once(", ").filter(|_| previous_act == Some(citation.act)).map(|(_, article)| article.to_owned());
+        let article = if previous_act == Some(citation.act) {
+            full.split_once(", ").map(|(_, article)| article.to_owned())
+        } else {
+            None
+        };
         previous_act = Some(citation.act);
         article.unwrap_or(full)
     });

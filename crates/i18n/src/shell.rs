@@ -5,11 +5,6 @@ pub fn shell_word(text: &str) -> String {
     if cfg!(windows) { quote_windows(text) } else { quote_sh(text) }
 }
 
-/// Like [`shell_word`], but always quotes for `sh`, so that the reader sees where the argument begins and ends.
-pub fn quoted_word(text: &str) -> String {
-    if cfg!(windows) { quote_windows(text) } else { single_quote_sh(text) }
-}
-
 /// Like [`shell_word`], but uses double quotes if no shell would expand anything inside them.
 pub fn portable_word(text: &str) -> String {
     if text.chars().all(char::is_alphanumeric) || cfg!(windows) || text.contains(['"', '$', '`', '\\', '!']) {

@@ -3,15 +3,15 @@
 use jiff::civil::{Date, DateTime, Time};
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election};
 use saylau_tally::law::{Act, Parameter};
-use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome, Question, QuestionKind, Step, Value};
+use saylau_tally::outcome::{
+    Comparison, Determination, ListSeats, Outcome, Question, QuestionKind, Step, StepKey, Value,
+};
 use saylau_tally::rules::ranked::{Reading, SkippedRanks, Slip, StvMethod, Ties};
 use saylau_tally::rules::{Base, CustomRule, Method};
 use saylau_tally::share::Threshold;
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language};
 
-use crate::{Values, Words, listed};
-use crate::{key, numbers, tr};
+use crate::{Values, Words, key, listed, numbers, tr};
 
 /// Looks up the display names on one ballot paper.
 #[derive(Clone, Copy)]
@@ -45,7 +45,8 @@ impl<'a> Names<'a> {
     /// Returns the name of an option, or its identifier if it is not on the ballot paper.
     pub fn option(&self, id: &Id) -> String {
         let option = self.constituency.and_then(|constituency| constituency.option(id));
-        let party = option.filter(|_| self.short && self.has_lists).and_then(|option| self.election.party_of(option));
+        let party =
+            if self.short && self.has_lists { option.and_then(|option| self.election.party_of(option)) } else { None };
         if let Some(party) = party {
             return party.name.get(self.words.language()).to_owned();
         }
@@ -138,7 +139,7 @@ pub fn tie(determination: &Determination, names: &Names, words: &Words) -> Optio
         QuestionKind::RunoffPair => key!("outcome-tied-for-runoff"),
         _ => return None,
     };
-    let tied = determination.steps.iter().rev().find(|step| TIES.contains(&step.key.as_str()))?;
+    let tied = determination.steps.iter().rev().find(|step| TIES.contains(&step.key))?;
     let (Value::Number(votes), Value::Options(options)) = (tied.values.get("votes")?, tied.values.get("options")?)
     else {
         return None;
@@ -149,15 +150,15 @@ pub fn tie(determination: &Determination, names: &Names, words: &Words) -> Optio
 }
 
 /// The keys of the steps that report a tie.
-const TIES: [&str; 3] = ["equal-votes-for-seats", "runoff-pair-tied", "second-round-tied"];
+const TIES: [StepKey; 3] = [StepKey::EqualVotesForSeats, StepKey::RunoffPairTied, StepKey::SecondRoundTied];
 
 /// Returns `true` if all winners were chosen by lot. A lot for a place in the runoff does not count.
 pub fn is_won_by_lot(determination: &Determination) -> bool {
     let Outcome::Elected { elected } = &determination.outcome else { return false };
     let mut steps = determination.steps.iter().rev();
-    let lot = steps.find(|step| step.key == "decided-by-lot");
+    let lot = steps.find(|step| step.key == StepKey::DecidedByLot);
     let Some(Value::Options(chosen)) = lot.and_then(|lot| lot.values.get("chosen")) else { return false };
-    let tie = steps.find(|step| step.key == "ranked-tie" || TIES.contains(&step.key.as_str()));
+    let tie = steps.find(|step| step.key == StepKey::RankedTie || TIES.contains(&step.key));
     tie.is_some_and(|tie| tie.key != "runoff-pair-tied") && elected.iter().all(|id| chosen.contains(id))
 }
 
@@ -183,13 +184,13 @@ pub fn moment(day: Date, time: Option<Time>, language: Language) -> String {
 /// Describes the figure that a step compares with a quorum or a referendum threshold, and the minimum required. Returns
 /// `None` for other steps.
 pub fn quorum_figures(step: &Step, names: &Names, words: &Words) -> Option<String> {
-    let key = match step.key.as_str() {
-        "regions-missed" | "regions-announced-missed" => key!("reason-regions"),
-        "question-not-adopted" => key!("reason-votes"),
-        "quorum-reached" | "quorum-missed" if names.by_electors => key!("reason-electors"),
-        "quorum-reached" | "quorum-missed" => key!("reason-took-part"),
-        "sitting-quorum-reached" | "sitting-quorum-missed" => key!("reason-of-present"),
-        "attendance-reached" | "attendance-missed" => key!("reason-present"),
+    let key = match step.key {
+        StepKey::RegionsMissed | StepKey::RegionsAnnouncedMissed => key!("reason-regions"),
+        StepKey::QuestionNotAdopted => key!("reason-votes"),
+        StepKey::QuorumReached | StepKey::QuorumMissed if names.by_electors => key!("reason-electors"),
+        StepKey::QuorumReached | StepKey::QuorumMissed => key!("reason-took-part"),
+        StepKey::SittingQuorumReached | StepKey::SittingQuorumMissed => key!("reason-of-present"),
+        StepKey::AttendanceReached | StepKey::AttendanceMissed => key!("reason-present"),
         _ => return None,
     };
     let Comparison { part, whole, bar, .. } = step.comparison?;
@@ -228,7 +229,7 @@ pub fn plain_outcome(outcome: &Outcome, names: &Names, words: &Words) -> String 
 /// Formats the lists that won seats, largest first, each with its number of seats.
 pub fn seats(seats: &[ListSeats], names: &Names) -> String {
     let mut won: Vec<&ListSeats> = seats.iter().filter(|list| list.seats > 0).collect();
-    won.compact_sort_by_key(|list| std::cmp::Reverse(list.taken()));
+    won.sort_by_key(|list| std::cmp::Reverse(list.taken()));
     let won = won.into_iter().map(|list| format!("{}\u{a0}({})", names.option(&list.option), list.taken()));
     Values::default().names("list", won, names.words).take("list")
 }
@@ -253,7 +254,7 @@ pub fn question(question: &Question, names: &Names, words: &Words) -> String {
 /// law is silent or its text is unavailable.
 pub fn allows_lot(question: &Question, steps: &[Step]) -> bool {
     let silent = |step: &Step| {
-        step.citation.act != Act::Custom && ["law-silent", "pair-incomplete"].contains(&step.key.as_str())
+        step.citation.act != Act::Custom && [StepKey::LawSilent, StepKey::PairIncomplete].contains(&step.key)
     };
     question.kind != QuestionKind::Reading && !steps.last().is_some_and(silent)
 }
@@ -287,7 +288,7 @@ pub fn step(step: &Step, names: &Names, words: &Words) -> String {
 /// order (Law on Elections, Art. 97-1). The input is then incomplete, not the law.
 pub fn unregistered(step: &Step, names: &Names) -> Vec<Id> {
     let Some(Value::Options(options)) = step.values.get("options") else { return Vec::new() };
-    if step.key != "remainders-equal" || step.citation.act != Act::Elections {
+    if step.key != StepKey::RemaindersEqual || step.citation.act != Act::Elections {
         return Vec::new();
     }
     let registered = |id: &Id| {

@@ -11,12 +11,11 @@ use saylau_tally::election::{BallotOption, Constituency, ContestKind, Election};
 use saylau_tally::law::deputies::ListDeputies;
 use saylau_tally::law::{ContestResult, Edition};
 use saylau_tally::outcome::{Determination, Outcome};
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language, Text};
 
 use crate::contests::all_options;
+use crate::lower_results::search::verified_record;
 use crate::names::match_key;
-use crate::signed_results::verified_record;
 use crate::{Decided, Error, Input, input};
 
 /// The deputies that several results elect together.
@@ -102,7 +101,7 @@ impl Chamber {
             }
             records.push((record, name));
         }
-        records.compact_sort_by_key(|(record, _)| record.election.date);
+        records.sort_by_key(|(record, _)| record.election.date);
         let main = records.iter().rfind(|(record, _)| record.completes.is_none()).or(records.first());
         let edition = main.and_then(|(record, _)| record.edition.law());
         let mut chamber = Self::empty(edition.ok_or_else(|| msg!("no-results-given"))?);
@@ -200,7 +199,7 @@ impl Chamber {
         if let Some((known, _)) = self.parties.iter().find(|(_, known)| key(known) == key(name)) {
             return known.clone();
         }
-        let by_name = Id::new(name.get(Language::English)).ok().filter(|_| self.parties.contains_key(id));
+        let by_name = if self.parties.contains_key(id) { Id::new(name.get(Language::English)).ok() } else { None };
         let id = by_name.unwrap_or_else(|| id.clone());
         self.parties.insert(id.clone(), name.clone());
         id

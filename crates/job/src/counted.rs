@@ -10,15 +10,15 @@ use saylau_sources::input::InputPath;
 use saylau_tally::Kind;
 use saylau_tally::secrecy::StationGroup;
 
-use crate::drafted_folder::{DraftedFolder, Stamps, default_result_path, election_folder_path};
 use crate::election_folder::TOML;
-use crate::history::{History, is_amendable};
+use crate::folder::drafted::{DraftedFolder, Stamps, default_result_path, election_folder_path};
+use crate::folder::history::{History, is_amendable};
+use crate::folder::succession::{self, Succession};
 use crate::import::OpenFolder;
+use crate::options::request::{Purpose, Request};
 use crate::paths::{aggregate_folder_name, is_election_folder, sibling_result_path, strip_extensions};
 use crate::plan::find_file;
-use crate::request::{Purpose, Request};
 use crate::resolve::ResolvedElection;
-use crate::succession::{self, Succession};
 use crate::{Decided, Election, Error, Plan, Reading, validate};
 
 /// An election that has been counted and decided, but not yet certified.

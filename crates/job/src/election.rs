@@ -10,10 +10,10 @@ use saylau_sources::ballots::Scanner;
 use saylau_tally::Kind;
 use saylau_tally::annulment::Area;
 
-use crate::contradictions::Claims;
 use crate::input::InputKind;
-use crate::request::Voters;
-use crate::settings::Settings;
+use crate::options::by_name::Settings;
+use crate::options::contradictions::Claims;
+use crate::options::request::Voters;
 use crate::{Answer, ElectionResult, Error, Input};
 
 /// A builder that describes an election: what is elected, when, and from which files.

@@ -7,12 +7,12 @@ use std::iter;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use saylau_record::staging::{Staging, parent, sync_folder, write_file};
+use saylau_record::disk::staging::{Staging, parent, sync_folder, write_file};
 use saylau_sources::early_copy::{EarlyCopy, mode};
 use saylau_sources::input::InputPath;
 use tempfile::TempPath;
 
-use crate::history::HISTORY;
+use crate::folder::history::HISTORY;
 use crate::paths::{already_exists_error, copy_error, create_error, read_error, relative_name, write_error};
 use crate::{Error, Plan};
 
@@ -83,10 +83,11 @@ fn files_to_copy(out: &Path, plan: &mut Plan) -> Result<Vec<(InputPath, String)>
     let root = fs::canonicalize(out).ok();
     let (mut files, mut in_place) = (Vec::new(), BTreeMap::new());
     for (from, name) in plan.files.clone() {
-        let relative = root
-            .as_ref()
-            .filter(|_| from.is_on_disk())
-            .and_then(|root| relative_name(&from.canonicalize().ok()?, root));
+        let relative = if from.is_on_disk() {
+            root.as_ref().and_then(|root| relative_name(&from.canonicalize().ok()?, root))
+        } else {
+            None
+        };
         if let Some(relative) = relative {
             in_place.insert(name, relative);
             continue;
@@ -160,7 +161,8 @@ pub(crate) fn populate_dir(dir: &Path, copies: &Copies, texts: &[(&str, &str)]) 
     let mut early = copies.early.clone();
     for (from, name) in &copies.files {
         let to = &dir.join(name);
-        if let Some(copy) = early.remove(&**from).filter(|_| from.is_on_disk())
+        if let Some(copy) = early.remove(&**from)
+            && from.is_on_disk()
             && fs::create_dir_all(parent(to)).and_then(|()| copy.keep_as(to)).map_err(copy_error(from))?
         {
             if copies.is_private {

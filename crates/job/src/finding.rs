@@ -7,7 +7,6 @@ use saylau_i18n::message::Message;
 use saylau_report::{FindingMessage, finding_messages};
 use saylau_tally::election::Election;
 use saylau_tally::finding::{self, Acceptance, Severity};
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Language;
 
 /// An observation about the inputs: an assumption that was made, unused data (a *loose end*), or a suspicious figure.
@@ -37,7 +36,7 @@ impl Finding {
             Self(Repr::Count { finding: finding.clone(), election: Arc::clone(&shared), is_accepted })
         };
         let mut all: Vec<Self> = findings.iter().map(convert).collect();
-        all.compact_sort_by_key(|finding| std::cmp::Reverse(finding.count_finding().map(|finding| finding.severity)));
+        all.sort_by_key(|finding| std::cmp::Reverse(finding.count_finding().map(|finding| finding.severity)));
         all
     }
 

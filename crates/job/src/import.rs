@@ -3,7 +3,7 @@
 use saylau_i18n::message::{Message, msg};
 use saylau_ingest::import::{self, Candidate, ImportError, Question, Reading, paths};
 use saylau_ingest::{Loaded, StoredTables, check_voters, load_folder};
-use saylau_record::signers::read_usable;
+use saylau_record::signing::signers::read_usable;
 use saylau_sources::error::Error;
 use saylau_sources::folder::cannot_read;
 use saylau_sources::input::InputPath;
@@ -11,10 +11,10 @@ use tempfile::TempDir;
 
 use crate::amend::{Editor, is_same_file, lower_commissions};
 use crate::election_folder::TOML;
+use crate::options::request::Request;
 use crate::paths::relative_name;
 use crate::pipes::buffer_pipes;
 use crate::plan::Plan;
-use crate::request::Request;
 use crate::side_tables::{SideTable, roll};
 
 /// Drafts the election of the request's files, and counts it.

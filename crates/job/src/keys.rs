@@ -2,7 +2,7 @@
 
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_manifest::{ElectionFile, StatedKey};
-use saylau_record::public_key::{KeyError, PublicKey};
+use saylau_record::signing::public_key::{KeyError, PublicKey};
 use saylau_sources::error::Error;
 use saylau_tally::commission::Announced;
 use toml::Spanned;

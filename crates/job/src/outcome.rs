@@ -94,7 +94,7 @@ impl Outcome {
                 let paper = BallotPaper::new(contest, contest.constituency(&determination.constituency)?, sums);
                 let mut list_deputies = Vec::new();
                 for (list, ..) in
-                    paper.options.iter().filter(|_| matches!(determination.outcome, Decided::Seats { .. }))
+                    if matches!(determination.outcome, Decided::Seats { .. }) { &paper.options[..] } else { &[] }
                 {
                     let deputies = record.deputies_of(&contest.id, &determination.constituency, list);
                     let named = deputies.into_iter().flat_map(|deputies| &deputies.named);

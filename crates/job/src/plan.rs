@@ -13,8 +13,8 @@ use saylau_tally::text::{Language, visible};
 use tempfile::TempDir;
 
 use crate::election_folder::TOML;
-use crate::history::in_memory_file;
-use crate::request::Request;
+use crate::folder::history::in_memory_file;
+use crate::options::request::Request;
 
 /// A drafted or amended election with its count.
 pub struct Plan {

@@ -160,7 +160,7 @@ impl Reading {
         let described = Self::from(&plan.reading);
         Self {
             notes: plan.names_voters.then_some(privacy_note).into_iter().collect(),
-            has_explicit_papers: plan.has_explicit_papers.filter(|_| plan.count.is_ok()),
+            has_explicit_papers: if plan.count.is_ok() { plan.has_explicit_papers } else { None },
             loose_ends: counted.loose_ends.into_iter().chain(described.loose_ends).collect(),
             names_voters: plan.names_voters,
             papers: counted.papers,

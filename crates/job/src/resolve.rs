@@ -8,14 +8,15 @@ use saylau_ingest::{Digests, Loaded, Options};
 use saylau_manifest::manifest::CommissionFormat;
 use saylau_sources::input::{InputPath, Store};
 
+use crate::folder::succession::Succession;
 use crate::import::{OpenFolder, inspect_files, plan_files};
 use crate::input::{self, InputKind};
+use crate::lower_results::search::{is_result, results_in};
+use crate::options::by_name::Settings;
+use crate::options::inline_candidates;
+use crate::options::request::{Controls, Decisions, Details, Hierarchy, Purpose, Request, Voters};
 use crate::paths::is_election_folder;
-use crate::request::{Controls, Decisions, Details, Hierarchy, Purpose, Request, Voters};
-use crate::settings::Settings;
-use crate::signed_results::{is_result, results_in};
-use crate::succession::Succession;
-use crate::{Election, Error, Members, Plan, inline_candidates, validate};
+use crate::{Election, Error, Members, Plan, validate};
 
 /// An [`Election`] whose inputs have been resolved to paths in a store.
 pub(crate) struct ResolvedElection<'e> {
@@ -155,7 +156,9 @@ impl ResolvedElection<'_> {
             Some(name) => name,
         };
         let (file, builtin) = (self.store.at(name), Profile::shipped().find(|profile| profile.name() == name));
-        if let Some(profile) = builtin.filter(|_| !file.is_file()) {
+        if let Some(profile) = builtin
+            && !file.is_file()
+        {
             return Ok(ByProfile::Named(profile));
         }
         let text = file.read_to_string().map_err(|error| msg!("cannot-read-input", name, error))?;

@@ -5,16 +5,17 @@ use std::path::{Path, PathBuf};
 
 use saylau_i18n::Words;
 use saylau_i18n::message::msg;
-use saylau_record::disclosure::Disclosed;
+use saylau_record::secrecy::disclosure::Disclosed;
 use saylau_report::{Documents, SignWith, Signed, ToSign, who_won};
 use saylau_sources::folder::{Folder, cannot_read};
 use saylau_sources::input::InputPath;
 use saylau_tally::text::Language;
 
 use crate::counted::Origin;
-use crate::drafted_folder::DraftedFolder;
-use crate::history::History;
-use crate::{Counted, Error, Files, Finding, Outcome, Reading, folder_update};
+use crate::folder::drafted::DraftedFolder;
+use crate::folder::history::History;
+use crate::folder::update;
+use crate::{Counted, Error, Files, Finding, Outcome, Reading};
 
 /// The result of an election. It is final unless the `provisional` option was set, and certified once enough members
 /// of its commission have signed it.
@@ -65,7 +66,7 @@ impl ElectionResult {
     pub fn findings(&self) -> Vec<Finding> {
         let loaded = &self.counted.decided.loaded;
         Finding::collect_sorted(
-            &[&loaded.findings, self.documents.told()].concat(),
+            &[&loaded.findings, self.documents.late_findings()].concat(),
             &loaded.acceptances,
             &loaded.election,
         )
@@ -188,16 +189,18 @@ impl ElectionResult {
             Origin::Drafted(_, plan, stamps) => {
                 DraftedFolder::new(plan, counted, stamps, out)?.commit_result(counted, record, write)
             }
-            Origin::Amended(folder, ..) => folder_update::update_with_result(folder, counted, record, write),
-            Origin::Stored(folder) if folder_update::should_record_history(folder, out) => {
-                folder_update::update_with_result(folder, counted, record, write)
+            Origin::Amended(folder, ..) => update::update_with_result(folder, counted, record, write),
+            Origin::Stored(folder) if update::should_record_history(folder, out) => {
+                update::update_with_result(folder, counted, record, write)
             }
             Origin::Stored(_) => write(),
         }?;
         let signed =
             to_sign.zip(signatures).map(|(to_sign, signatures)| to_sign.attach(signatures, &[])).transpose()?;
-        if let Some(folder) = counted.folder(out).ok().filter(|_| signed.is_some()) {
-            folder_update::mark_signed(&folder, &documents.record_sha256());
+        if let Some(folder) = counted.folder(out).ok()
+            && signed.is_some()
+        {
+            update::mark_signed(&folder, &documents.record_sha256());
         }
         Ok(Written { folder: written.folder, signed, kept: written.kept })
     }

@@ -215,7 +215,7 @@ impl NewContest {
 
     /// Returns the seats of a maslikhat that go to party lists.
     fn list_seats(&self) -> Option<u64> {
-        self.seats.filter(|_| self.kind == Kind::Maslikhat && self.constituencies().is_empty())
+        if self.kind == Kind::Maslikhat && self.constituencies().is_empty() { self.seats } else { None }
     }
 
     fn format(&self, id: String) -> ContestFormat {

@@ -11,7 +11,7 @@ use saylau_tally::mapping::Meaning;
 use saylau_tally::{Kind, Rule};
 
 use crate::contests::all_papers;
-use crate::contradictions::contradiction;
+use crate::options::contradictions::contradiction;
 use crate::paths::is_election_folder;
 use crate::resolve::ResolvedElection;
 use crate::{Error, Plan, Question};
@@ -135,7 +135,8 @@ pub(crate) fn reject_unused_options(
         (kind, _) if accepts_seats(kind) => &[threshold, base, method],
         _ => &[threshold, base, method, seats],
     };
-    let by = match choices.rule.filter(|_| choices.kind == Kind::Custom) {
+    let rule = if choices.kind == Kind::Custom { choices.rule } else { None };
+    let by = match rule {
         Some(rule) => format!("--rule {}", rule.name()),
         None => format!("--kind {}", choices.kind.name()),
     };

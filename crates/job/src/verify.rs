@@ -8,7 +8,7 @@ use saylau_report::{Unverified, render_verification};
 use saylau_sources::input::InputPath;
 use saylau_tally::text::{Language, visible};
 
-use crate::earlier_state::EarlierState;
+use crate::folder::earlier_state::EarlierState;
 use crate::{Decided, Error, Files, Input, find_edition, input};
 
 /// The outcome of verifying a result.

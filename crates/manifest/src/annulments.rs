@@ -86,7 +86,9 @@ fn read_table(
         return Err(error.help(msg!("hint-correct-date")));
     }
     let repeat_date = raw.repeat_date.as_ref().map(|day| file.date(day)).transpose()?;
-    if let Some(day) = raw.repeat_date.as_ref().filter(|_| repeat_date < Some(date)) {
+    if let Some(day) = raw.repeat_date.as_ref()
+        && repeat_date < Some(date)
+    {
         let error = file.invalid(day, msg!("repeat-before-annulment", date));
         return Err(error.help(msg!("hint-correct-date")));
     }

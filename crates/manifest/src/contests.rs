@@ -63,7 +63,9 @@ fn read_contest(
     if !options_as_found {
         check_roles(file, &format.option, &kind, &shared)?;
     }
-    if let Some(entitled) = format.entitled.as_ref().filter(|_| constituencies != Constituencies::Nation) {
+    if let Some(entitled) = format.entitled.as_ref()
+        && constituencies != Constituencies::Nation
+    {
         return Err(file
             .invalid(entitled, msg!("voters-per-constituency"))
             .help(msg!("hint-entitled-per-constituency")));

@@ -41,7 +41,7 @@ pub type RulesFormat = BTreeMap<Spanned<String>, OneOrMany<String>>;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct DescribedFormat {
+pub struct TotalsFormat {
     /// Only protocols can be described.
     pub kind: Option<DescribedKind>,
     /// Optional in a profile.
@@ -86,7 +86,7 @@ pub struct DescribedFormat {
     pub versions: Option<Spanned<VersionsFormat>>,
 }
 
-impl DescribedFormat {
+impl TotalsFormat {
     /// Creates a source for `files`, with default settings.
     pub fn new(files: Vec<String>) -> Self {
         Self {
@@ -267,7 +267,7 @@ impl Description {
 }
 
 /// Validates a described source.
-pub(super) fn read(context: &SourceContext, format: Spanned<DescribedFormat>) -> Result<SourceSettings, Error> {
+pub(super) fn read(context: &SourceContext, format: Spanned<TotalsFormat>) -> Result<SourceSettings, Error> {
     let file = context.file;
     let span = format.span();
     let format = format.into_inner();
@@ -339,7 +339,7 @@ pub(super) fn read(context: &SourceContext, format: Spanned<DescribedFormat>) ->
         only: Vec::new(),
         not_votes: many(format.not_votes),
         versions: format.versions.map(|format| versions::read(file, format)).transpose()?,
-        layout: Layout::Described(Box::new(description)),
+        layout: Layout::Totals(Box::new(description)),
         columns_span,
         is_result: false,
         ballots: crate::BallotRules {

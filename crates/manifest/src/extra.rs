@@ -148,7 +148,7 @@ pub(super) fn apply_law(file: &ElectionFile, format: &LawFormat, election: &mut 
     election.edition = format.edition.as_ref().map(edition).transpose()?.map(|edition| edition.name().to_owned());
     let quorum = format.quorum.as_ref().map(|quorum| crate::threshold::read(file, quorum)).transpose()?;
     for contest in &mut election.contests {
-        contest.quorum = quorum.filter(|_| matches!(contest.kind, ContestKind::Custom(_)));
+        contest.quorum = if matches!(contest.kind, ContestKind::Custom(_)) { quorum } else { None };
     }
     Ok(())
 }

@@ -48,7 +48,7 @@ pub struct ElectionFormat {
     #[serde(default, deserialize_with = "skip_tables", skip_serializing_if = "Vec::is_empty")]
     pub source: Vec<SourceFormat>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
-    pub below: Vec<BelowFormat>,
+    pub below: Vec<LowerResultFormat>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub lower_commission: Vec<Spanned<LowerCommission>>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
@@ -153,7 +153,7 @@ pub struct WarningFormat {
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub struct BelowFormat {
+pub struct LowerResultFormat {
     pub result: Spanned<String>,
     pub commission: Option<Spanned<String>>,
     pub revision: Option<Spanned<u64>>,

@@ -124,7 +124,7 @@ use toml::Spanned;
 use toml::de::DeValue;
 
 use crate::ElectionFile;
-use crate::described::{self, DescribedFormat};
+use crate::described::{self, TotalsFormat};
 use crate::sources::{ContestSelector, SourceContext, SourceSettings};
 use crate::values::OneOrMany;
 
@@ -158,7 +158,7 @@ pub type Spellings = BTreeMap<Spanned<String>, Spanned<String>>;
 #[derive(Clone, Debug, Serialize)]
 #[serde(untagged)]
 pub enum SourceFormat {
-    Described(Box<Spanned<DescribedFormat>>),
+    Totals(Box<Spanned<TotalsFormat>>),
     Wide(Box<Spanned<protocols::Wide>>),
     Columns(Box<Spanned<protocols::Transposed>>),
     Long(Box<Spanned<protocols::Long>>),
@@ -180,7 +180,7 @@ impl SourceFormat {
             layout: Spanned<Name>,
         }
         if table.get_ref().as_table().is_some_and(described::is_described) {
-            return Deserialize::deserialize(table.into_deserializer()).map(Self::Described);
+            return Deserialize::deserialize(table.into_deserializer()).map(Self::Totals);
         }
         // To report a misspelt `layout` key at its position, let any layout reject it as unknown.
         let is_misspelt = |key: &str| nearest(key, ["layout"]).is_some();
@@ -211,7 +211,7 @@ impl SourceFormat {
     /// Validates the source.
     pub(crate) fn read(self, context: &SourceContext) -> Result<SourceSettings, Error> {
         match self {
-            Self::Described(source) => described::read(context, *source),
+            Self::Totals(source) => described::read(context, *source),
             Self::Wide(source) => protocols::wide((context, source.span()), source.into_inner()),
             Self::Columns(source) => protocols::transposed((context, source.span()), source.into_inner()),
             Self::Long(source) => protocols::long((context, source.span()), source.into_inner()),

@@ -10,7 +10,7 @@ use toml::Spanned;
 
 use crate::ElectionFile;
 use crate::commission::strip_key_comment;
-use crate::format::{BelowFormat, ElectionFormat};
+use crate::format::{ElectionFormat, LowerResultFormat};
 use crate::revision::{self, PartFlags};
 
 /// A `[[lower_commission]]` table, as published before the vote.
@@ -63,7 +63,7 @@ pub(super) fn commissions(file: &ElectionFile, format: &ElectionFormat) -> Resul
 
 pub(super) fn parts(file: &ElectionFile, format: &ElectionFormat) -> Result<Vec<PartSettings>, Error> {
     let mut all = Vec::new();
-    for BelowFormat { result, commission, revision, contests, names } in &format.below {
+    for LowerResultFormat { result, commission, revision, contests, names } in &format.below {
         match commission {
             None if format.lower_commission.is_empty() => {
                 let error = file.invalid(result, msg!("part-signers-missing"));

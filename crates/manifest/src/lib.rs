@@ -69,7 +69,7 @@ pub use self::described::{Description, Lines, Rule, StationColumns};
 pub use self::earlier::earlier_results_to_toml;
 pub use self::extra::{ControlFigures, ExtraSettings};
 pub use self::format::{Assumption, CalendarFormat, DelimiterFormat, Original, Purpose, WithoutContest};
-use self::format::{BelowFormat, SecrecyFormat};
+use self::format::{LowerResultFormat, SecrecyFormat};
 pub use self::levels::{LowerCommission, PartSettings};
 pub use self::list_settings::StatedLists;
 pub use self::revision::{ElectionFlags, PartFlags, SourceFlags};
@@ -104,7 +104,7 @@ pub struct Settings {
     /// The sources, in file order.
     pub sources: Vec<SourceSettings>,
     /// The results of lower commissions.
-    pub below: Vec<BelowSettings>,
+    pub below: Vec<LowerResultSettings>,
     /// The recorded decisions.
     pub decisions: Vec<RecordedDecision>,
     /// The acceptances, each with its span.
@@ -130,7 +130,7 @@ pub struct Settings {
 }
 
 /// A `[[below]]` table: a signed result of a lower commission.
-pub struct BelowSettings {
+pub struct LowerResultSettings {
     /// The folder of the result.
     pub result: Spanned<String>,
     /// The SHA-256 digest of the commission that has to sign it.
@@ -228,7 +228,7 @@ impl ElectionFile {
     ///
     /// Returns an error if a key is unknown or has the wrong type.
     pub fn reading_settings(&self) -> Result<String, Error> {
-        Ok(self.format()?.without_acts().to_table().to_string())
+        Ok(self.format()?.without_decisions().to_table().to_string())
     }
 
     /// Returns the keys as they are written.
@@ -282,10 +282,10 @@ impl ElectionFile {
         let together = self.together(&together)?;
         let replaces =
             format.replaces.as_ref().map(|digest| self.digest(digest, &msg!("noun-record-json"))).transpose()?;
-        let below = format.below.into_iter().filter_map(|BelowFormat { result, commission, .. }| {
+        let below = format.below.into_iter().filter_map(|LowerResultFormat { result, commission, .. }| {
             Some(
                 self.digest(&commission?, &msg!("noun-commission"))
-                    .map(|commission| BelowSettings { result, commission }),
+                    .map(|commission| LowerResultSettings { result, commission }),
             )
         });
         Ok(Settings {

@@ -14,7 +14,7 @@ pub use saylau_sources::opening::Encoding;
 pub use saylau_sources::row_rules::Cells;
 pub use toml::Spanned;
 
-pub use crate::described::{ColumnsFormat, DescribedFormat, DescribedKind, Lines, RulesFormat};
+pub use crate::described::{ColumnsFormat, DescribedKind, Lines, RulesFormat, TotalsFormat};
 pub use crate::extra::{BallotPaper, Columns, ControlFigures, LawFormat, ReadingFormat};
 pub use crate::format::*;
 pub use crate::layouts::ballots::{
@@ -89,7 +89,7 @@ impl ElectionFormat {
     }
 
     /// Removes the keys that only apply once the files are read.
-    pub(crate) fn without_acts(self) -> Self {
+    pub(crate) fn without_decisions(self) -> Self {
         let Self { id, date, title, revision, region, mut contest, register, source, annulment, .. } = self;
         for contest in contest.iter_mut().map(Spanned::get_mut) {
             (contest.title, contest.entitled, contest.amends_constitution) = Default::default();

@@ -10,7 +10,7 @@ use serde::Deserialize;
 use toml::Spanned;
 
 use super::contests::{nation, new_contest};
-use super::described::DescribedFormat;
+use super::described::TotalsFormat;
 use super::layouts::SourceFormat;
 use super::values::{Name, OneOrMany};
 use super::{Constituencies, ContestSettings, ElectionFile, Settings, sources};
@@ -19,12 +19,12 @@ use super::{Constituencies, ContestSettings, ElectionFile, Settings, sources};
 #[serde(deny_unknown_fields)]
 struct ProfileFormat {
     title: Option<Spanned<Name>>,
-    source: Vec<Spanned<DescribedFormat>>,
+    source: Vec<Spanned<TotalsFormat>>,
 }
 
 impl ElectionFile {
     /// Returns the profile's sources, with their contests and files filled in.
-    pub fn profile_sources(&self, files: &[String]) -> Result<Vec<Spanned<DescribedFormat>>, Error> {
+    pub fn profile_sources(&self, files: &[String]) -> Result<Vec<Spanned<TotalsFormat>>, Error> {
         Ok(self.profile_format(files)?.source)
     }
 
@@ -35,7 +35,8 @@ impl ElectionFile {
             let span = source.span();
             let source = source.get_mut();
             // If there are several sources, each selects its files by name, in any folder.
-            let raw = source.files.take().filter(|_| !only).map(|files| files.into_inner().0);
+            let raw = source.files.take();
+            let raw = if only { None } else { raw.map(|files| files.into_inner().0) };
             let own = match raw {
                 Some(raw) => raw.iter().map(|file| Spanned::new(file.span(), file_name(file.get_ref()))).collect(),
                 None => files.iter().map(|file| Spanned::new(span.clone(), file.clone())).collect(),
@@ -81,7 +82,7 @@ impl ElectionFile {
         }
         let as_found = |_| ContestSettings { constituencies, options_as_found: true, ..ContestSettings::default() };
         let contests: Vec<_> = election.contests.iter().map(as_found).collect();
-        let described = format.source.into_iter().map(|source| SourceFormat::Described(source.into())).collect();
+        let described = format.source.into_iter().map(|source| SourceFormat::Totals(source.into())).collect();
         let (_, mut sources) = sources::read(self, None, described, &election, &contests)?;
         // All contests are counted, so there are no others.
         for source in &mut sources {

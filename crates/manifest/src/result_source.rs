@@ -11,7 +11,7 @@ use crate::{BallotRules, ContestSelector, Description, Layout, Purpose, SourceSe
 impl SourceSettings {
     /// Returns `true` if the source is a `results.csv` with the pairs of columns `option_N` and `votes_N`.
     pub fn has_pairs(&self) -> bool {
-        self.is_result && matches!(&self.layout, Layout::Described(description) if description.options.is_none())
+        self.is_result && matches!(&self.layout, Layout::Totals(description) if description.options.is_none())
     }
 
     /// Returns settings that read the station rows of `file` as protocols. `options` has the identifier and the header of
@@ -34,7 +34,7 @@ impl SourceSettings {
             only: vec![(spanned("level"), vec![spanned("station")])],
             not_votes: Vec::new(),
             versions: None,
-            layout: Layout::Described(Box::new(Description {
+            layout: Layout::Totals(Box::new(Description {
                 layout: Some(mapping::Layout::Wide),
                 options: options.map(|options| options.map(|(id, header)| (spanned(&id), column(&header))).collect()),
                 ..Description::default()

@@ -113,7 +113,7 @@ impl SourceFlags {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct PartFlags {
     /// The corrections and acceptances of the lower commission are part of this result.
-    pub carries_acts: bool,
+    pub carries_decisions: bool,
     /// The result may be decided under an edition of the law that it names.
     pub allows_named_edition: bool,
 }
@@ -124,7 +124,7 @@ impl PartFlags {
 
     /// Returns the flags of a revision.
     pub fn from_revision(revision: u64) -> Self {
-        Self { carries_acts: revision >= 2, allows_named_edition: revision >= 2 }
+        Self { carries_decisions: revision >= 2, allows_named_edition: revision >= 2 }
     }
 }
 

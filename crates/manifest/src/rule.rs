@@ -106,7 +106,9 @@ fn reject_foreign_keys(file: &ElectionFile, rule: &RuleFormat, name: Rule) -> Re
         ("until_two", rule.until_two.span(), &[Rule::InstantRunoff]),
     ];
     for (key, span, rules) in keys {
-        if let Some(span) = span.filter(|_| !rules.contains(&name)) {
+        if let Some(span) = span
+            && !rules.contains(&name)
+        {
             return Err(file.error_at(span, msg!("key-unused-in-rule", key)));
         }
     }

@@ -81,7 +81,7 @@ impl SourceFormat {
     ///
     /// Panics for [`Self::KindMismatch`], which a parsed election never has.
     pub fn keys(&mut self) -> SourceKeys<'_> {
-        if let Self::Described(format) = self {
+        if let Self::Totals(format) = self {
             let format = format.get_mut();
             return keys!(format, format.files.get_or_insert(unspanned(OneOrMany(Vec::new()))).get_mut());
         }
@@ -120,7 +120,7 @@ impl SourceFormat {
     /// Skips the rows that have one of `cells` in `column`. Returns `false` if that is no column of the file.
     pub fn skip_rows(&mut self, column: ColumnName, cells: OneOrMany<String>) -> bool {
         let Some(key) = filter_key(&column) else { return false };
-        if let Self::Described(format) = self {
+        if let Self::Totals(format) = self {
             let format = format.get_mut();
             extend_rule(&mut format.drop, key, cells);
             return true;
@@ -133,7 +133,7 @@ impl SourceFormat {
 
     /// Skips the rows of totals instead of comparing them with the other rows.
     pub fn skip_totals(&mut self) {
-        with_layout!(self, Described(format) => for (column, cells) in std::mem::take(&mut format.total) {
+        with_layout!(self, Totals(format) => for (column, cells) in std::mem::take(&mut format.total) {
             extend_rule(&mut format.drop, column, cells);
         }, ());
     }
@@ -148,16 +148,16 @@ impl SourceFormat {
             .collect::<Option<_>>()?;
         *copy.keys().contest = Some(unspanned(new.to_owned()));
         // Only a profile names contests by columns, and its sources are descriptions.
-        with_layout!(&mut copy, Described(format) => (format.keep, format.other_contests) = (kept, None), return None);
+        with_layout!(&mut copy, Totals(format) => (format.keep, format.other_contests) = (kept, None), return None);
         Some(copy)
     }
 
     /// Renames options. `ids` maps their old identifiers to the new ones.
     pub fn rename_options(&mut self, ids: &BTreeMap<String, String>) {
         let mut in_cells = ids.clone();
-        with_layout!(&mut *self, Described(format) => rename_keys(&mut format.figures, ids, &mut in_cells), ());
+        with_layout!(&mut *self, Totals(format) => rename_keys(&mut format.figures, ids, &mut in_cells), ());
         with_layout!(&mut *self, Marks(format) => format.options.iter_mut().for_each(|own| rename_keys(own, ids, &mut in_cells)), ());
-        let spellings = with_layout!(self, Described | Choice | Cvr | Form(format) => &mut format.choices, return);
+        let spellings = with_layout!(self, Totals | Choice | Cvr | Form(format) => &mut format.choices, return);
         for id in spellings.values_mut().map(Spanned::get_mut) {
             *id = ids.get(id).unwrap_or(id).clone();
         }

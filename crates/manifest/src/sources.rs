@@ -143,7 +143,7 @@ impl ContestSelector {
 /// The layout of a source's rows.
 pub enum Layout {
     /// Totals, located by a description.
-    Described(Box<Description>),
+    Totals(Box<Description>),
     /// One ballot per row, with the choice in one column.
     Choice {
         /// The column of the ballot's number.
@@ -182,13 +182,13 @@ pub enum Layout {
 impl Layout {
     /// Returns `true` if rows are ballots, or parts of ballots, rather than totals.
     pub fn contains_ballots(&self) -> bool {
-        !matches!(self, Self::Described(_))
+        !matches!(self, Self::Totals(_))
     }
 
     /// Returns the description of a source that is written without a `layout`.
     pub fn free_form(&self) -> Option<&Description> {
         match self {
-            Self::Described(description) if !description.is_strict() => Some(description),
+            Self::Totals(description) if !description.is_strict() => Some(description),
             _ => None,
         }
     }

@@ -27,8 +27,10 @@ pub struct Unstated {
 pub(super) fn read(file: &ElectionFile, contest: &ContestFormat, has_quorum: bool) -> Result<Unstated, Error> {
     let invalid_is_zero = contest.unstated_invalid.is_some() || has_quorum;
     let mut unstated = Unstated { invalid_is_zero, ..Unstated::default() };
-    for out in contest.dropped_out.iter().filter(|_| contest.follows.is_none()) {
-        unstated.dropped_out.push((read_dropped_out(file, out)?, out.option.span()));
+    if contest.follows.is_none() {
+        for out in &contest.dropped_out {
+            unstated.dropped_out.push((read_dropped_out(file, out)?, out.option.span()));
+        }
     }
     for constituency in &contest.constituency {
         let Some(raw) = &constituency.present else { continue };

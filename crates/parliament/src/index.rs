@@ -11,7 +11,6 @@ use serde::Deserialize;
 
 use crate::votes::motion::Motion;
 use saylau_tally::law::{Act, Citation, Edition, Evidence, Parameter};
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Language;
 
 /// A part of the law.
@@ -90,7 +89,7 @@ pub struct Cases {
 /// One rule of the law.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "kebab-case", deny_unknown_fields)]
-pub struct Row {
+pub struct Provision {
     act: Act,
     article: String,
     /// The number in translations that skip a repealed paragraph.
@@ -134,7 +133,7 @@ fn text() -> Evidence {
     Evidence::Text
 }
 
-impl Row {
+impl Provision {
     /// Returns the provision.
     pub fn citation(&self) -> Citation {
         Citation { act: self.act, article: self.article.clone().into() }
@@ -170,11 +169,11 @@ const MOTIONS: &str = "parliament/votes/motion.rs";
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Index {
-    row: Vec<Row>,
+    row: Vec<Provision>,
 }
 
 /// A part with its rows.
-type PartRows = (Part, Vec<Row>);
+type PartRows = (Part, Vec<Provision>);
 
 /// The parsed index. The files are built in, and a test ensures that they are valid.
 static PARTS: LazyLock<Result<Vec<PartRows>, String>> = LazyLock::new(|| {
@@ -190,13 +189,13 @@ fn parts() -> &'static [PartRows] {
 }
 
 /// Returns every rule, by part and article.
-pub fn rows() -> impl Iterator<Item = &'static Row> {
+pub fn rows() -> impl Iterator<Item = &'static Provision> {
     parts().iter().flat_map(|(_, rows)| rows)
 }
 
 /// Finds rules by article or paragraph (`51(5)`, `51.5`, `51` or `97-1`, optionally after `Art.`), or by search terms
 /// in any of the three languages. An article matches all its paragraphs in every act.
-pub fn find(asked: &str) -> Vec<&'static Row> {
+pub fn find(asked: &str) -> Vec<&'static Provision> {
     let article = asked.trim().trim_start_matches("Art.").trim_start_matches("ст.");
     if !article.trim_start().starts_with(|first: char| first.is_ascii_digit()) {
         return search(asked);
@@ -207,12 +206,12 @@ pub fn find(asked: &str) -> Vec<&'static Row> {
     let belongs = |article: &String| {
         article.strip_prefix(wanted.as_str()).is_some_and(|rest| rest.is_empty() || rest.starts_with('('))
     };
-    let rests_on = |row: &&Row| std::iter::once(&row.article).chain(&row.also).chain(&row.alias).any(belongs);
+    let rests_on = |row: &&Provision| std::iter::once(&row.article).chain(&row.also).chain(&row.alias).any(belongs);
     rows().filter(rests_on).collect()
 }
 
 /// Returns the rules that contain all of these words, ignoring inflection.
-fn search(text: &str) -> Vec<&'static Row> {
+fn search(text: &str) -> Vec<&'static Provision> {
     let words = |text: &str| -> Vec<Vec<char>> {
         let lower = text.to_lowercase();
         lower
@@ -228,7 +227,7 @@ fn search(text: &str) -> Vec<&'static Row> {
         a == b || common >= a.len().min(b.len()).saturating_sub(ending).max(4)
     };
     let asked = words(text);
-    let speaks = |row: &&Row| {
+    let speaks = |row: &&Provision| {
         let Wording { kk, ru, en } = &row.rule;
         let said = [kk, ru, en].into_iter().chain(&row.called).flat_map(|text| words(text)).collect::<Vec<_>>();
         asked.iter().all(|asked| said.iter().any(|said| alike(asked, said)))
@@ -278,7 +277,7 @@ The texts come from an unofficial copy of the state portal. Each value of a para
 fn parameters(text: &mut String) {
     text.push_str("\n## Parameters by date\n\n| Parameter | From | Value | Provision | Sure | Source |\n|---|---|---|---|---|---|\n");
     let mut seen: Vec<_> = Edition::all().iter().flat_map(Edition::parameters).collect();
-    seen.compact_sort_by(|a, b| (&a.key, a.from).cmp(&(&b.key, b.from)));
+    seen.sort_by(|a, b| (&a.key, a.from).cmp(&(&b.key, b.from)));
     seen.dedup();
     for parameter in seen {
         let Parameter { key, value, from, citation, sure, source } = parameter;

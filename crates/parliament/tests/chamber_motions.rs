@@ -12,7 +12,7 @@ use saylau_parliament::term::When;
 use saylau_parliament::votes::chamber::{self, Decision, Margin, VoteError, VoteOutcome};
 use saylau_parliament::votes::condition::{Commission, Expert, Facts, Proposer};
 use saylau_parliament::votes::motion::Motion;
-use saylau_parliament::votes::roll::{Body, BodyCount, Choice, TotalNumber};
+use saylau_parliament::votes::roll::{Answers, Body, BodyCount, Choice, TotalNumber};
 use saylau_tally::law::Citation;
 use saylau_tally::outcome::Value;
 
@@ -142,7 +142,7 @@ fn count(body: Body, votes_for: u64) -> BodyCount {
         Body::ConstitutionalCouncil => 7,
         _ => 30,
     };
-    BodyCount::totals(body, total, total, votes_for, total - votes_for, 0)
+    BodyCount::totals(body, total, total, Answers { votes_for, against: total - votes_for, abstained: 0 })
 }
 
 /// Returns the ways to give a motion `slack` votes fewer than it needs: all bodies at the threshold, or one below it.
@@ -222,7 +222,9 @@ fn unanimous_motion_is_adopted() {
 
 #[test]
 fn nothing_is_decided_without_quorum() {
-    let absent = |body, total, present| BodyCount::totals(body, total, present, present, 0, 0);
+    let absent = |body, total, present| {
+        BodyCount::totals(body, total, present, Answers { votes_for: present, against: 0, abstained: 0 })
+    };
     for (motion, needs) in LAW {
         let senate = absent(Body::Senate, SENATORS, 25);
         let majilis = absent(Body::Majilis, DEPUTIES, 51);
@@ -339,7 +341,7 @@ fn program_is_approved_unless_two_thirds_reject_again() {
             let facts = Facts { program_rejected: Some(again), ..Facts::default() };
             let decision = chamber::decide(Motion::ProgramApproval, day_of_vote(), &facts, &counts).unwrap();
             assert_eq!(decision.outcome, VoteOutcome::NotAdopted);
-            let consequence = decision.consequence.map(|step| step.key);
+            let consequence = decision.consequence.map(|step| step.key.to_string());
             assert_eq!(consequence.as_deref(), (again && approved).then_some("effect-program-approved"), "{deputies}");
         }
     }
@@ -348,8 +350,13 @@ fn program_is_approved_unless_two_thirds_reject_again() {
 #[test]
 fn vacancy_question_lists_differing_numbers() {
     // Of 116 seats 24 deputies may initiate, of the 114 in office 23 (Art. 53(7)).
-    let counts =
-        [count(Body::Senate, 30), BodyCount { seats: Some(77), ..BodyCount::totals(Body::Majilis, 75, 70, 60, 10, 0) }];
+    let counts = [
+        count(Body::Senate, 30),
+        BodyCount {
+            seats: Some(77),
+            ..BodyCount::totals(Body::Majilis, 75, 70, Answers { votes_for: 60, against: 10, abstained: 0 })
+        },
+    ];
     let facts = Facts { initiators: Some(23), ..Facts::default() };
     let decision = chamber::decide(Motion::NoConfidence, day_of_vote(), &facts, &counts).unwrap();
     assert_eq!(decision.outcome, VoteOutcome::Unresolved);
@@ -505,7 +512,7 @@ fn no_consent_for_deputy_caught_in_act() {
 fn with_vacant(motion: Motion, senate: (u64, u64), majilis: (u64, u64), facts: &Facts) -> Decision {
     let count = |body, seats, (total, votes_for): (u64, u64)| BodyCount {
         seats: Some(seats),
-        ..BodyCount::totals(body, total, total, votes_for, total - votes_for, 0)
+        ..BodyCount::totals(body, total, total, Answers { votes_for, against: total - votes_for, abstained: 0 })
     };
     let counts = [count(Body::Senate, SENATORS, senate), count(Body::Majilis, DEPUTIES, majilis)];
     chamber::decide(motion, day_of_vote(), facts, &counts).unwrap()
@@ -567,7 +574,12 @@ fn chairperson_breaks_tie_in_chamber() {
     let vote = |votes_for, against, chairperson| {
         let count = BodyCount {
             chairperson,
-            ..BodyCount::totals(Body::Senate, 50, 50, votes_for, against, 50 - votes_for - against)
+            ..BodyCount::totals(
+                Body::Senate,
+                50,
+                50,
+                Answers { votes_for, against, abstained: 50 - votes_for - against },
+            )
         };
         chamber::decide(Motion::Resolution, day_of_vote(), &Facts::default(), &[count]).unwrap().outcome
     };
@@ -582,7 +594,12 @@ fn council_needs_five_present_and_four_for() {
     let vote = |present, votes_for, chairperson| {
         let count = BodyCount {
             chairperson,
-            ..BodyCount::totals(Body::ConstitutionalCouncil, 7, present, votes_for, present - votes_for, 0)
+            ..BodyCount::totals(
+                Body::ConstitutionalCouncil,
+                7,
+                present,
+                Answers { votes_for, against: present - votes_for, abstained: 0 },
+            )
         };
         decide(Motion::CouncilDecision, &[count]).outcome
     };
@@ -597,8 +614,8 @@ fn council_needs_five_present_and_four_for() {
 fn sitting_needs_26_senators_and_52_deputies() {
     let sitting = |senate, majilis| {
         let counts = [
-            BodyCount::totals(Body::Senate, SENATORS, senate, 0, 0, 0),
-            BodyCount::totals(Body::Majilis, DEPUTIES, majilis, 0, 0, 0),
+            BodyCount::totals(Body::Senate, SENATORS, senate, Answers { votes_for: 0, against: 0, abstained: 0 }),
+            BodyCount::totals(Body::Majilis, DEPUTIES, majilis, Answers { votes_for: 0, against: 0, abstained: 0 }),
         ];
         chamber::decide(Motion::Sitting, day_of_vote(), &Facts::default(), &counts).unwrap().outcome
     };
@@ -614,7 +631,7 @@ fn thresholds_follow_members_in_office() {
         [(Motion::Law, 39, 38), (Motion::ObjectionsOverride, 39, 50), (Motion::PresidentDischarge, 39, 56)]
     {
         for (votes_for, outcome) in [(needed, VoteOutcome::Adopted), (needed - 1, VoteOutcome::NotAdopted)] {
-            let majilis = BodyCount::totals(Body::Majilis, 74, 74, votes_for, 0, 0);
+            let majilis = BodyCount::totals(Body::Majilis, 74, 74, Answers { votes_for, against: 0, abstained: 0 });
             let decision = decide(motion, &[count(Body::Senate, senate), majilis]);
             assert_eq!(decision.outcome, outcome, "{motion}");
         }
@@ -631,7 +648,10 @@ fn shortfall_is_reported() {
 #[test]
 fn chairperson_breaks_tie_in_council() {
     let tied = |chairperson| {
-        let count = BodyCount { chairperson, ..BodyCount::totals(Body::ConstitutionalCouncil, 7, 6, 3, 3, 0) };
+        let count = BodyCount {
+            chairperson,
+            ..BodyCount::totals(Body::ConstitutionalCouncil, 7, 6, Answers { votes_for: 3, against: 3, abstained: 0 })
+        };
         decide(Motion::CouncilDecision, &[count])
     };
     assert_eq!(tied(Some(Choice::For)).outcome, VoteOutcome::Adopted);
@@ -643,7 +663,8 @@ fn chairperson_breaks_tie_in_council() {
 
 #[test]
 fn three_of_seven_is_no_council_majority() {
-    let count = BodyCount::totals(Body::ConstitutionalCouncil, 7, 5, 3, 2, 0);
+    let count =
+        BodyCount::totals(Body::ConstitutionalCouncil, 7, 5, Answers { votes_for: 3, against: 2, abstained: 0 });
     let decision = decide(Motion::CouncilDecision, &[count]);
     assert_eq!(decision.outcome, VoteOutcome::NotAdopted);
     let bar = decision.steps.iter().find(|step| step.key == "bar-missed").unwrap();
@@ -665,11 +686,14 @@ fn wrong_bodies_are_error() {
 
 #[test]
 fn more_votes_than_present_is_unresolved() {
-    let counts = [count(Body::Senate, 39), BodyCount::totals(Body::Majilis, 77, 60, 50, 11, 0)];
+    let counts = [
+        count(Body::Senate, 39),
+        BodyCount::totals(Body::Majilis, 77, 60, Answers { votes_for: 50, against: 11, abstained: 0 }),
+    ];
     let decision = decide(Motion::Law, &counts);
     assert_eq!(decision.outcome, VoteOutcome::Unresolved);
     assert_eq!(decision.findings[0].code, "votes-do-not-add-up");
-    let empty = BodyCount::totals(Body::Majilis, 0, 0, 0, 0, 0);
+    let empty = BodyCount::totals(Body::Majilis, 0, 0, Answers { votes_for: 0, against: 0, abstained: 0 });
     assert_eq!(decide(Motion::Law, &[count(Body::Senate, 39), empty]).outcome, VoteOutcome::Unresolved);
     let unknown = BodyCount { present: None, ..count(Body::Majilis, 40) };
     assert_eq!(decide(Motion::Law, &[count(Body::Senate, 39), unknown]).outcome, VoteOutcome::Unresolved);
@@ -713,7 +737,9 @@ fn chamber_count(body: Body, most: u64) -> impl Strategy<Value = BodyCount> {
     (1..=most)
         .prop_flat_map(|total| (Just(total), 0..=total))
         .prop_flat_map(|(total, present)| (Just(total), Just(present), 0..=present))
-        .prop_map(move |(total, present, votes)| BodyCount::totals(body, total, present, votes, 0, 0))
+        .prop_map(move |(total, present, votes)| {
+            BodyCount::totals(body, total, present, Answers { votes_for: votes, against: 0, abstained: 0 })
+        })
 }
 
 proptest! {

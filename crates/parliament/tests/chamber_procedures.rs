@@ -19,7 +19,7 @@ use saylau_parliament::votes::condition::{
     Commission, Condition, Expert, Facts, LastDissolution, Never, Proposer, ReferendumFigures,
 };
 use saylau_parliament::votes::motion::Motion;
-use saylau_parliament::votes::roll::{Body, BodyCount};
+use saylau_parliament::votes::roll::{Answers, Body, BodyCount};
 use saylau_tally::law::Citation;
 use saylau_tally::outcome::Value;
 
@@ -28,11 +28,11 @@ fn weekdays(day: Date) -> bool {
 }
 
 fn senate(votes_for: u64) -> BodyCount {
-    BodyCount::totals(Body::Senate, 39, 39, votes_for, 39 - votes_for, 0)
+    BodyCount::totals(Body::Senate, 39, 39, Answers { votes_for, against: 39 - votes_for, abstained: 0 })
 }
 
 fn majilis(votes_for: u64) -> BodyCount {
-    BodyCount::totals(Body::Majilis, 77, 77, votes_for, 77 - votes_for, 0)
+    BodyCount::totals(Body::Majilis, 77, 77, Answers { votes_for, against: 77 - votes_for, abstained: 0 })
 }
 
 fn with(counts: &[BodyCount], facts: Facts) -> Evidence {
@@ -70,7 +70,7 @@ fn then<P: Procedure>(
 ) -> (bool, String, String) {
     let entry = course.happen(event, When::from(day), evidence, &weekdays);
     let last = entry.steps.last().expect("a step");
-    (entry.refused, last.key.clone(), last.citation.article.to_string())
+    (entry.refused, last.key.to_string(), last.citation.article.to_string())
 }
 
 fn refused(key: &str, article: &str) -> (bool, String, String) {
@@ -161,7 +161,10 @@ fn override_one_vote_short_fails() {
 #[test]
 fn inquorate_override_can_be_retried() {
     let mut course = walk::<Bill>(&rejected_and_vetoed());
-    let thin = vote(&[senate(39), BodyCount::totals(Body::Majilis, 77, 51, 51, 0, 0)]);
+    let thin = vote(&[
+        senate(39),
+        BodyCount::totals(Body::Majilis, 77, 51, Answers { votes_for: 51, against: 0, abstained: 0 }),
+    ]);
     let entry = course.happen(BillEvent::Confirmation, When::from(date(2005, 5, 6)), &thin, &weekdays);
     assert_eq!((entry.refused, entry.to.as_str()), (false, "returned"));
     let full = vote(&[senate(39), majilis(52)]);
@@ -744,8 +747,14 @@ fn court_can_appeal_alone() {
 
 #[test]
 fn council_overrules_objections_with_five_of_seven() {
-    let council =
-        |votes_for| vote(&[BodyCount::totals(Body::ConstitutionalCouncil, 7, 7, votes_for, 7 - votes_for, 0)]);
+    let council = |votes_for| {
+        vote(&[BodyCount::totals(
+            Body::ConstitutionalCouncil,
+            7,
+            7,
+            Answers { votes_for, against: 7 - votes_for, abstained: 0 },
+        )])
+    };
     let path = [
         (AppealEvent::Appeal, date(2005, 1, 10), by(Proposer::SenateChairperson)),
         (AppealEvent::ResolutionVote, date(2005, 2, 10), council(4)),

@@ -5,7 +5,7 @@ use saylau_parliament::term::When;
 use saylau_parliament::votes::chamber::{self, Decision, VoteError, VoteOutcome, check_bodies};
 use saylau_parliament::votes::condition::{Commission, Condition, Facts};
 use saylau_parliament::votes::motion::{Motion, Voters};
-use saylau_parliament::votes::roll::{Body, BodyCount, Doubt};
+use saylau_parliament::votes::roll::{Answers, Body, BodyCount, Doubt};
 use saylau_tally::outcome::{Step, Value};
 
 fn decide(motion: Motion, counts: &[BodyCount]) -> Decision {
@@ -14,7 +14,7 @@ fn decide(motion: Motion, counts: &[BodyCount]) -> Decision {
 
 /// Returns a count of the Majilis with its 77 deputies.
 fn majilis(present: u64, votes_for: u64) -> BodyCount {
-    BodyCount::totals(Body::Majilis, 77, present, votes_for, 0, 0)
+    BodyCount::totals(Body::Majilis, 77, present, Answers { votes_for, against: 0, abstained: 0 })
 }
 
 fn keys(steps: &[Step]) -> Vec<&str> {
@@ -33,7 +33,8 @@ fn comparison_is_missed_exact_or_exceeded() {
 
 #[test]
 fn threshold_cites_its_article() {
-    let both = [BodyCount::totals(Body::Senate, 39, 39, 0, 39, 0), majilis(77, 0)];
+    let both =
+        [BodyCount::totals(Body::Senate, 39, 39, Answers { votes_for: 0, against: 39, abstained: 0 }), majilis(77, 0)];
     for (motion, article) in [
         (Motion::PrimeMinisterConsent, "62(5)"),
         (Motion::ConstitutionAmendment, "62(3)"),
@@ -86,7 +87,10 @@ fn chosen_interpretation_is_flagged() {
             Voters::One(bodies) => &bodies[..1],
             _ => &[Body::Senate, Body::Majilis],
         };
-        let counts: Vec<_> = bodies.iter().map(|body| BodyCount::totals(*body, 30, 30, 30, 0, 0)).collect();
+        let counts: Vec<_> = bodies
+            .iter()
+            .map(|body| BodyCount::totals(*body, 30, 30, Answers { votes_for: 30, against: 0, abstained: 0 }))
+            .collect();
         assert_eq!(keys(&decide(motion, &counts).flags), expected, "{motion}");
     }
 }
@@ -94,13 +98,16 @@ fn chosen_interpretation_is_flagged() {
 #[test]
 fn impossible_total_is_a_question() {
     let vote = |total| {
-        let count = BodyCount { seats: Some(39), ..BodyCount::totals(Body::Senate, total, total, total, 0, 0) };
+        let count = BodyCount {
+            seats: Some(39),
+            ..BodyCount::totals(Body::Senate, total, total, Answers { votes_for: total, against: 0, abstained: 0 })
+        };
         let decision = decide(Motion::Resolution, &[count]);
         (decision.outcome, decision.reasons.first().map(|reason| reason.key.clone()))
     };
     // With fewer than 26 senators no sitting can be held.
     for total in [3, 25, 40] {
-        assert_eq!(vote(total), (VoteOutcome::Unresolved, Some("total-cannot-be".to_owned())), "{total}");
+        assert_eq!(vote(total), (VoteOutcome::Unresolved, Some("total-cannot-be".into())), "{total}");
     }
     assert_eq!(vote(26), (VoteOutcome::Adopted, None));
     assert_eq!(vote(39), (VoteOutcome::Adopted, None));
@@ -108,7 +115,10 @@ fn impossible_total_is_a_question() {
 
 #[test]
 fn council_without_votes_has_no_tie() {
-    let decision = decide(Motion::CouncilDecision, &[BodyCount::totals(Body::ConstitutionalCouncil, 7, 7, 0, 0, 7)]);
+    let decision = decide(
+        Motion::CouncilDecision,
+        &[BodyCount::totals(Body::ConstitutionalCouncil, 7, 7, Answers { votes_for: 0, against: 0, abstained: 7 })],
+    );
     assert_eq!((decision.outcome, keys(&decision.reasons)), (VoteOutcome::NotAdopted, vec!["bar-missed"]));
 }
 
@@ -129,7 +139,7 @@ fn only_chairperson_election_is_secret() {
 
 /// Returns a condition's result for a Parliament of 39 and 77 deputies.
 fn result(condition: Condition, facts: &Facts) -> Step {
-    let senate = BodyCount::totals(Body::Senate, 39, 39, 39, 0, 0);
+    let senate = BodyCount::totals(Body::Senate, 39, 39, Answers { votes_for: 39, against: 0, abstained: 0 });
     condition.check(facts, When::from(date(2005, 3, 4)), &[senate, majilis(77, 77)]).step
 }
 

@@ -6,7 +6,7 @@ use saylau_parliament::votes::chamber::{self, VoteOutcome};
 use saylau_parliament::votes::condition::Facts;
 use saylau_parliament::votes::motion::Motion;
 use saylau_parliament::votes::roll::{
-    self, Body, BodyCount, Choice, Counted, Doubt, MemberVote, Roll, RollCall, Stray,
+    self, Answers, Body, BodyCount, Choice, Counted, Doubt, MemberVote, Roll, RollCall, Stray,
 };
 use saylau_tally::finding::Severity;
 use saylau_tally::outcome::Value;
@@ -69,7 +69,10 @@ fn clean_list_gives_totals() {
         .map(|(choice, index)| row(&format!("m{index}"), Body::Majilis, choice))
         .collect::<Vec<_>>();
     let call = roll::count(&[majilis()], &rows, &[]);
-    assert_eq!(call.counts, [BodyCount::totals(Body::Majilis, 77, 62, 16, 16, 15)]);
+    assert_eq!(
+        call.counts,
+        [BodyCount::totals(Body::Majilis, 77, 62, Answers { votes_for: 16, against: 16, abstained: 15 })]
+    );
     assert!(call.findings.is_empty() && call.set_aside.is_empty());
 }
 
@@ -101,7 +104,10 @@ fn proxy_vote_is_not_counted() {
     let call = roll::count(&[majilis()], &rows, &[]);
     assert_eq!(codes(&call), ["vote-by-proxy", "deputy-without-vote"]);
     assert_eq!(call.findings[0].values["cast_by"], Value::Text("m1".to_owned()));
-    assert_eq!(call.counts, [BodyCount::totals(Body::Majilis, 77, 59, 38, 21, 0)]);
+    assert_eq!(
+        call.counts,
+        [BodyCount::totals(Body::Majilis, 77, 59, Answers { votes_for: 38, against: 21, abstained: 0 })]
+    );
     assert_eq!(call.set_aside.into_iter().collect::<Vec<_>>(), [(38, "vote-by-proxy".to_owned())]);
     assert_eq!(resolution(&call.counts), VoteOutcome::NotAdopted, "38 of 77 are one short of a majority");
 }
@@ -163,7 +169,10 @@ fn identical_duplicate_counts_once() {
     rows.push(row("m1", Body::Majilis, Choice::For));
     let call = roll::count(&[majilis()], &rows, &[]);
     assert_eq!(codes(&call), ["deputy-repeated"]);
-    assert_eq!(call.counts, [BodyCount::totals(Body::Majilis, 77, 60, 38, 22, 0)]);
+    assert_eq!(
+        call.counts,
+        [BodyCount::totals(Body::Majilis, 77, 60, Answers { votes_for: 38, against: 22, abstained: 0 })]
+    );
     assert_eq!(call.set_aside.keys().copied().collect::<Vec<_>>(), [77]);
 }
 
@@ -176,7 +185,7 @@ fn conflicting_votes_are_set_aside() {
     assert_eq!(call.findings[0].severity, Severity::Blocking);
     let expected = BodyCount {
         doubt: Doubt { votes: 1, ..Doubt::default() },
-        ..BodyCount::totals(Body::Majilis, 77, 60, 38, 21, 0)
+        ..BodyCount::totals(Body::Majilis, 77, 60, Answers { votes_for: 38, against: 21, abstained: 0 })
     };
     assert_eq!(call.counts, [expected]);
     assert_eq!(resolution(&call.counts), VoteOutcome::Unresolved, "39 would do, 38 would not");
@@ -199,7 +208,13 @@ fn unreadable_vote_is_doubt_not_absence() {
     let call = roll::count(&[majilis()], &rows, &[]);
     assert_eq!(codes(&call), ["vote-unreadable"]);
     let doubt = Doubt { votes: 1, present: 1, ..Doubt::default() };
-    assert_eq!(call.counts, [BodyCount { doubt, ..BodyCount::totals(Body::Majilis, 77, 51, 38, 13, 0) }]);
+    assert_eq!(
+        call.counts,
+        [BodyCount {
+            doubt,
+            ..BodyCount::totals(Body::Majilis, 77, 51, Answers { votes_for: 38, against: 13, abstained: 0 })
+        }]
+    );
     assert_eq!(resolution(&call.counts), VoteOutcome::Unresolved);
 }
 
@@ -249,7 +264,10 @@ fn duplicate_roll_entry_is_one_member() {
 fn member_without_row_is_absent_and_in_base() {
     let call = roll::count(&[majilis()], &votes(39, 60)[..60], &[]);
     assert_eq!(codes(&call), ["deputy-without-vote"]);
-    assert_eq!(call.counts, [BodyCount::totals(Body::Majilis, 77, 60, 39, 21, 0)]);
+    assert_eq!(
+        call.counts,
+        [BodyCount::totals(Body::Majilis, 77, 60, Answers { votes_for: 39, against: 21, abstained: 0 })]
+    );
 }
 
 #[test]

@@ -8,7 +8,8 @@ pub(crate) fn ask(matter: Matter, facts: &Facts) -> Answer {
     let answer = answer(matter, facts).expect("the dates are within range");
     let exceptions = answer.barred.iter().chain(&answer.disputed).map(|exception| &exception.reason);
     for step in answer.steps.iter().chain(&answer.flags).chain(exceptions).chain(&answer.not_applicable) {
-        let (_, values) = STEPS.iter().chain(FLAGS).find(|(key, _)| *key == step.key).expect(&step.key);
+        let (_, values) =
+            STEPS.iter().chain(FLAGS).find(|(key, _)| step.key == *key).unwrap_or_else(|| panic!("{}", step.key));
         let mut listed = values.to_vec();
         listed.sort_unstable();
         assert_eq!(step.values.keys().map(String::as_str).collect::<Vec<_>>(), listed, "{}", step.key);

@@ -41,7 +41,8 @@ fn lists(seats: &[(&str, u64, u64)]) -> Determination {
 
 fn listed<'a>(steps: impl IntoIterator<Item = &'a Step>, lists: [&[(&str, &[&str])]; 2]) {
     for step in steps {
-        let (_, values) = lists.iter().copied().flatten().find(|(key, _)| *key == step.key).expect(&step.key);
+        let (_, values) =
+            lists.iter().copied().flatten().find(|(key, _)| step.key == *key).unwrap_or_else(|| panic!("{}", step.key));
         let mut named = values.to_vec();
         named.sort_unstable();
         assert_eq!(step.values.keys().map(String::as_str).collect::<Vec<_>>(), named, "{}", step.key);

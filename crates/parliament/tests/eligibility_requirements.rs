@@ -53,7 +53,8 @@ fn somebody() -> Person {
 
 fn listed(examination: Examination) -> Examination {
     for step in examination.checks.iter().map(|check| &check.step).chain(&examination.flags) {
-        let (_, values) = STEPS.iter().chain(FLAGS).find(|(key, _)| *key == step.key).expect(&step.key);
+        let (_, values) =
+            STEPS.iter().chain(FLAGS).find(|(key, _)| step.key == *key).unwrap_or_else(|| panic!("{}", step.key));
         let mut listed = values.to_vec();
         listed.sort_unstable();
         assert_eq!(step.values.keys().map(String::as_str).collect::<Vec<_>>(), listed, "{}", step.key);
@@ -99,7 +100,7 @@ fn age_is_reached_on_birthday() {
 fn birthday_on_election_day_is_flagged() {
     let mut person = somebody();
     person.birth = Some(date(1979, 9, 19));
-    let keys: Vec<String> = ask(&person, Office::Majilis).flags.into_iter().map(|flag| flag.key).collect();
+    let keys: Vec<String> = ask(&person, Office::Majilis).flags.into_iter().map(|flag| flag.key.to_string()).collect();
     assert_eq!(keys, ["birthday-on-the-day"]);
 }
 

@@ -5,7 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use saylau_parliament::calendar::Matter;
-use saylau_parliament::index::{Cases, Row, Wording, find, rows, to_markdown};
+use saylau_parliament::index::{Cases, Provision, Wording, find, rows, to_markdown};
 use saylau_parliament::votes::motion::Motion;
 use saylau_tally::law::{Citation, Edition};
 use saylau_tally::text::Language;
@@ -113,9 +113,9 @@ fn rules_and_edge_cases_are_translated() {
 fn incomplete_row_is_rejected() {
     let whole = "act = \"constitution\"\narticle = \"1\"\nfile = \"f\"\nitem = \"i\"\nrule = { kk = \"a\", ru = \"b\", en = \"c\" }\n\
                  cases = { met = [], below = [], not-applicable = [] }\n";
-    assert!(toml::from_str::<Row>(whole).is_ok());
+    assert!(toml::from_str::<Provision>(whole).is_ok());
     for (part, without) in [("ru = \"b\", ", ""), ("met = [], ", ""), ("item", "item-of-another-name")] {
-        assert!(toml::from_str::<Row>(&whole.replace(part, without)).is_err(), "{part}");
+        assert!(toml::from_str::<Provision>(&whole.replace(part, without)).is_err(), "{part}");
     }
 }
 

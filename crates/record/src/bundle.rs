@@ -4,7 +4,6 @@
 
 use crate::digest;
 use saylau_i18n::message::Message;
-use saylau_tally::sort::CompactSort;
 
 /// The name of the file that lists the digests of the other files.
 pub const OUTPUTS: &str = "outputs.sha256";
@@ -50,9 +49,9 @@ pub struct Bundle {
 impl Bundle {
     /// Creates a bundle from `files` and adds the list of their digests.
     pub fn seal(form: &'static Form, mut files: Vec<(&'static str, Vec<u8>)>) -> Self {
-        files.compact_sort_by_key(|(name, _)| *name);
+        files.sort_by_key(|(name, _)| *name);
         files.push((OUTPUTS, outputs(&files)));
-        files.compact_sort_by_key(|(name, _)| *name);
+        files.sort_by_key(|(name, _)| *name);
         Self { form, files }
     }
 
@@ -66,7 +65,7 @@ impl Bundle {
             files.iter().map(|(name, bytes)| (*name, digest::sha256(bytes))).chain([extra]).collect();
         digests.sort();
         files.push((OUTPUTS, digest::list(digests.iter().map(|(name, sha256)| (*name, sha256.as_str())))));
-        files.compact_sort_by_key(|(name, _)| *name);
+        files.sort_by_key(|(name, _)| *name);
         Self { form, files }
     }
 

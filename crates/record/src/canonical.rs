@@ -5,7 +5,6 @@
 //! bytes, and therefore the same digest.
 
 use saylau_i18n::message::Message;
-use saylau_tally::sort::CompactSort;
 use serde::Serialize;
 use serde_json::Value;
 
@@ -70,7 +69,7 @@ fn write_value(value: &Value, path: &Path, bytes: &mut Vec<u8>) -> Result<(), Er
         }
         Value::Object(members) => {
             let mut members: Vec<_> = members.iter().filter(|(_, member)| !member.is_null()).collect();
-            members.compact_sort_by(|(a, _), (b, _)| a.encode_utf16().cmp(b.encode_utf16()));
+            members.sort_by(|(a, _), (b, _)| a.encode_utf16().cmp(b.encode_utf16()));
             bytes.push(b'{');
             for (index, (name, member)) in members.into_iter().enumerate() {
                 if index > 0 {

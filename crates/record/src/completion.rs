@@ -57,7 +57,8 @@ impl Completed {
     ///
     /// Returns an error that names the last day.
     pub fn check_day(&self, election: &Election, edition: &Edition) -> Result<(), Message> {
-        let contests = election.contests.iter().filter(|_| self.by_election && edition.release().is_none());
+        let contests =
+            if self.by_election && edition.release().is_none() { &election.contests[..] } else { &[] }.iter();
         let last = contests.filter_map(|contest| last_day_for_by_election(&contest.kind, self.date, edition)).min();
         match last.zip(self.citation(election)) {
             Some((last, citation)) if election.date > last => {

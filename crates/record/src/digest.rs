@@ -2,10 +2,11 @@
 
 use std::fmt::Write as _;
 
-use crate::base64;
 use base16ct::lower::encode_string as hexadecimal;
 use saylau_tally::finding::Source;
 use sha2::{Digest, Sha256};
+
+use crate::signing::base64;
 
 /// Returns the SHA-256 digest of `bytes` in lower-case hexadecimal.
 pub fn sha256(bytes: &[u8]) -> String {

@@ -1,16 +1,15 @@
 //! The votes and seats from an earlier election, stored in a record for comparison.
 
 use jiff::civil::Date;
-use serde::{Deserialize, Serialize};
-
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::election::{BallotOption, Contest, Election, Round};
+use saylau_tally::iter::single;
 use saylau_tally::outcome::{Determination, ListSeats, Outcome};
 use saylau_tally::text::{Id, Text};
+use serde::{Deserialize, Serialize};
 
-use crate::digest;
-use crate::reading;
 use crate::record::Record;
+use crate::{digest, reading};
 
 /// An earlier result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -78,9 +77,9 @@ fn match_contest(contest: &Contest, record: &Record) -> Option<PreviousContest> 
             && other.constituencies.len() == 1
     };
     let [current] = contest.constituencies.as_slice() else { return None };
-    let mut others = record.election.contests.iter().filter(same_kind);
+    let others = record.election.contests.iter().filter(same_kind);
     let same_id = others.clone().find(|other| other.id == contest.id);
-    let other = same_id.or_else(|| others.next().filter(|_| others.next().is_none()))?;
+    let other = same_id.or_else(|| single(others))?;
     let earlier = other.constituencies.first()?;
     let count = record.count_of(&other.id, &earlier.id)?;
     let result = record.results.iter().find(|result| result.contest == other.id)?;

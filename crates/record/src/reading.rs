@@ -4,7 +4,6 @@
 //! new `format` number if an earlier release could misread it. Only the parsed value is migrated; the signed file is
 //! never modified.
 
-use crate::release::{PROGRAM, is_later};
 use std::path::PathBuf;
 
 use saylau_i18n::message::{Message, ToMessage, msg};
@@ -14,10 +13,10 @@ use serde::{Deserialize, Deserializer, Serialize};
 use serde_json::Value;
 
 use crate::difference::{Difference, difference};
-use crate::digest;
 use crate::error::Error;
-use crate::fit;
 use crate::migration::migrate_election;
+use crate::release::{PROGRAM, is_later};
+use crate::{digest, validate};
 
 /// A record that is stored as a file in a result.
 pub trait Stored: Serialize + DeserializeOwned {
@@ -108,7 +107,7 @@ pub fn read<R: Stored>(bytes: &[u8]) -> Result<R, ReadError> {
         return Err(ReadError::Later(if is_later(&program, PROGRAM) { program } else { format }));
     }
     // A malformed program name does not count as another release; validation rejects it below.
-    let is_other_release = program != PROGRAM && !program.is_empty() && fit::program(&program).is_none();
+    let is_other_release = program != PROGRAM && !program.is_empty() && validate::program(&program).is_none();
     let parsed = if is_other_release {
         serde_json::from_slice(bytes).and_then(R::migrate)
     } else {

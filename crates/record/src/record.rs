@@ -6,9 +6,6 @@
 use std::path::Path;
 
 use jiff::civil::Date;
-use serde::{Deserialize, Serialize};
-use serde_json::Value;
-
 use saylau_tally::commission::Commission;
 use saylau_tally::count::{ContestSums, Count};
 use saylau_tally::election::{ContestKind, Election};
@@ -21,18 +18,20 @@ use saylau_tally::outcome::RecordedDecision;
 use saylau_tally::parts::Parts;
 use saylau_tally::replacement::EarlierResults;
 use saylau_tally::text::Id;
+use serde::{Deserialize, Serialize};
+use serde_json::Value;
 
 use crate::completion::Completed;
 use crate::corrections::Corrections;
 use crate::difference::Difference;
+use crate::disk::result_file::result_file;
 use crate::error::Error;
 use crate::previous::Previous;
+use crate::proof::tree::Root;
 use crate::reading::{self, Stored};
 use crate::release::former_release;
-use crate::result_file::result_file;
 use crate::secrecy::Secrecy;
-use crate::tree::Root;
-use crate::{canonical, digest, fit, migration};
+use crate::{canonical, digest, migration, validate};
 
 /// The format identifier of a record.
 pub const FORMAT: &str = "saylau-record-2";
@@ -180,7 +179,7 @@ impl Stored for Record {
     }
 
     fn find_violation(&self) -> Option<Difference> {
-        fit::find_violation(self)
+        validate::find_violation(self)
     }
 }
 
@@ -313,7 +312,7 @@ impl Record {
 
     /// Returns this release's edition for the election: the one in force, unless the result applies another.
     pub fn edition_today(&self) -> Option<&'static law::Edition> {
-        let in_force = law::Edition::on(self.election.date).filter(|_| !self.is_what_if());
+        let in_force = if self.is_what_if() { None } else { law::Edition::on(self.election.date) };
         in_force.or_else(|| law::Edition::named(&self.edition.name))
     }
 

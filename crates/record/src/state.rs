@@ -3,16 +3,15 @@
 //! A result is *certified* only if it is final and `must_sign` members of the commission signed it; otherwise it is at
 //! most *counted*. While stations are missing, no candidate is elected, no question adopted and no seat won.
 
-use serde::Serialize;
-
 use saylau_tally::election::Contest;
 use saylau_tally::finding::Severity;
 use saylau_tally::text::Id;
+use serde::Serialize;
 
 use crate::certification::is_resolved;
-use crate::known::SignatureCount;
 use crate::record::Record;
-use crate::signatures::Signatures;
+use crate::signing::published_keys::SignatureCount;
+use crate::signing::signatures::Signatures;
 
 /// The status of a result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]

@@ -7,8 +7,8 @@ use std::path::{Path, PathBuf};
 use saylau_i18n::Words;
 use saylau_ingest::{Count, Undecided};
 use saylau_record::certification::Certification;
+use saylau_record::disk::staging::{self, Staging};
 use saylau_record::error::Error as RecordError;
-use saylau_record::staging::{self, Staging};
 use saylau_sources::input::InputPath;
 use saylau_tally::finding::Severity;
 use saylau_tally::text::Language;
@@ -85,7 +85,8 @@ impl Report<'_> {
 
     /// Returns the warnings, the outcome, the table of votes, the law and the assumptions, as text for a terminal.
     pub fn text(&self, language: Language) -> String {
-        let late_warnings = self.documents.told().iter().filter(|finding| finding.severity == Severity::Warning);
+        let late_warnings =
+            self.documents.late_findings().iter().filter(|finding| finding.severity == Severity::Warning);
         let findings: Vec<_> = self.count.findings().iter().chain(late_warnings).cloned().collect();
         let all = Certification { findings: &findings, ..self.certification.clone() };
         render_warnings(&all, language, &|_, _| None) + &render_text(self.documents.record(), language, false)

@@ -5,23 +5,23 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use serde::Serialize;
-use serde_json::{Map, Value};
-
+use saylau_record::digest;
+use saylau_record::disk::result_file::result_file;
+use saylau_record::error::Error;
+use saylau_record::record::{Record, read_record_at};
+use saylau_record::signing::signatures::{SignatureFiles, Signatures};
+use saylau_record::state::State;
+use saylau_record::tables::results_csv;
 use saylau_tally::correction::Corrected;
 use saylau_tally::count::{ContestCount, Count};
 use saylau_tally::outcome::Outcome;
 use saylau_tally::text::Id;
+use serde::Serialize;
+use serde_json::{Map, Value};
 
 use crate::findings_csv;
 use crate::format::render_error;
 use crate::view::lookup;
-use saylau_record::error::Error;
-use saylau_record::record::{Record, read_record_at};
-use saylau_record::result_file::result_file;
-use saylau_record::signatures::{SignatureFiles, Signatures};
-use saylau_record::state::State;
-use saylau_record::{digest, results_csv};
 
 /// The differences between two results.
 #[derive(Clone, Debug, Serialize)]

@@ -2,12 +2,27 @@
 
 use std::borrow::Cow;
 use std::panic::RefUnwindSafe;
-use std::sync::{Arc, OnceLock};
-
 use std::path::Path;
+use std::sync::{Arc, OnceLock};
 
 use base16ct::lower::encode_string as to_hex;
 use saylau_i18n::message::{ToMessage, msg};
+use saylau_record::bundle::{Bundle, Form, OUTPUTS};
+use saylau_record::canonical::MAX_SAFE_INTEGER;
+use saylau_record::certification::Certification;
+use saylau_record::corrections::{Corrections, split_withheld};
+use saylau_record::disk::overwrite;
+use saylau_record::disk::result_file::result_file;
+use saylau_record::disk::write::{ChunkSink, Streamed, Written};
+use saylau_record::error::Error;
+use saylau_record::proof::tree;
+use saylau_record::reading::Stored;
+use saylau_record::record::{Digests, FORMAT, Record, read_record_at};
+use saylau_record::secrecy::disclosure::{self, Disclosed};
+use saylau_record::secrecy::merge::merge;
+use saylau_record::secrecy::{self, MergedRow, Secrecy};
+use saylau_record::tables::{rejected_csv, results_csv};
+use saylau_record::{annulments, digest, parts, replaced};
 use saylau_tally::annulment::AnnulledStation;
 use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::Contest;
@@ -18,19 +33,6 @@ use saylau_tally::text::Id;
 use sha2::{Digest, Sha256};
 
 use crate::{findings_csv, html, outcome_csv};
-use saylau_record::bundle::{Bundle, Form, OUTPUTS};
-use saylau_record::canonical::MAX_SAFE_INTEGER;
-use saylau_record::certification::Certification;
-use saylau_record::corrections::{Corrections, split_withheld};
-use saylau_record::disclosure::{self, Disclosed};
-use saylau_record::error::Error;
-use saylau_record::merge::merge;
-use saylau_record::reading::Stored;
-use saylau_record::record::{Digests, FORMAT, Record, read_record_at};
-use saylau_record::result_file::result_file;
-use saylau_record::secrecy::{self, MergedRow, Secrecy};
-use saylau_record::write::{ChunkSink, Streamed, Written};
-use saylau_record::{annulments, digest, overwrite, parts, rejected_csv, replaced, results_csv, tree};
 
 /// The folder layout of an election result.
 pub(crate) static ELECTION: Form = Form {
@@ -286,7 +288,7 @@ impl Documents {
 
     /// Returns the findings that arise only when the result is built: rows that reveal how someone voted, and
     /// lists whose deputies cannot be named.
-    pub fn told(&self) -> &[Finding] {
+    pub fn late_findings(&self) -> &[Finding] {
         &self.late_findings
     }
 

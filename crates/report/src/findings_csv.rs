@@ -2,20 +2,19 @@
 
 use std::cmp::Reverse;
 
+use saylau_i18n::{Values, Words, tr};
+use saylau_record::error::Error;
+use saylau_record::record::{ALWAYS_LISTED, FindingCount, FindingsRecord, LISTED, ListedFinding, was_note};
+use saylau_record::secrecy::WITHHELD;
+use saylau_record::tables::cell;
 use saylau_tally::count::Account;
 use saylau_tally::election::{ContestKind, Election};
 use saylau_tally::finding::{Acceptance, Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language};
 
 use crate::comparison::ComparedFinding;
 use crate::format::{csv_writer, render_error};
-use saylau_i18n::{Values, Words, tr};
-use saylau_record::cell;
-use saylau_record::error::Error;
-use saylau_record::record::{ALWAYS_LISTED, FindingCount, FindingsRecord, LISTED, ListedFinding, was_note};
-use saylau_record::secrecy::WITHHELD;
 
 /// The findings whose messages describe the whole country unless they are prefixed with the name of a place.
 const ABOUT_A_PLACE: [Code; 8] = [
@@ -46,7 +45,7 @@ pub(crate) fn sort_findings(findings: &[Finding], acceptances: &[Acceptance]) ->
         })
         .collect();
     // The sort is stable, so findings with equal keys stay in creation order.
-    listed.compact_sort_by(|a, b| sort_key(&a.finding).cmp(&sort_key(&b.finding)));
+    listed.sort_by(|a, b| sort_key(&a.finding).cmp(&sort_key(&b.finding)));
     listed
 }
 

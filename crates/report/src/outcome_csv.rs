@@ -5,15 +5,14 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use saylau_record::cell::escape;
 use saylau_record::error::Error;
 use saylau_record::record::Record;
+use saylau_record::tables::cell::escape;
 use saylau_tally::election::{BallotOption, Constituency, Contest, Election, Party, Role, Round};
 use saylau_tally::finding::Severity;
 use saylau_tally::outcome::{Determination, ListSeats, Outcome};
 use saylau_tally::rules::ranked::Method;
 use saylau_tally::share::Share;
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Language;
 
 use crate::format::{csv_writer, render_error};
@@ -29,7 +28,7 @@ pub(crate) const FILE: &str = "outcome.csv";
 pub(crate) const ELECTED: &str = "elected";
 
 /// The result of one option in one round.
-pub(crate) struct Row<'r> {
+pub(crate) struct OutcomeRow<'r> {
     pub(crate) option: &'r BallotOption,
     /// Whether the option is a list among which seats were distributed.
     pub(crate) is_list: bool,
@@ -53,7 +52,7 @@ pub fn outcome_csv(record: &Record) -> Result<Vec<u8>, Error> {
         .write_record(["contest", "constituency", "round", "name", "party", "votes", "percent", "status", "seats"])
         .map_err(render_error(FILE))?;
     for (contest, paper, rows) in rows_by_paper(record) {
-        for Row { option, round, votes, method, base, status, seats, .. } in rows {
+        for OutcomeRow { option, round, votes, method, base, status, seats, .. } in rows {
             let list_name = (contest.is_of_lists() && option.role == Role::Contender).then_some(&option.name);
             let party = party(&record.election, contest, paper, option).map(|party| &party.name).or(list_name);
             let percent = votes.and_then(|votes| Share::new(votes, base).percent(2));
@@ -88,7 +87,7 @@ pub(crate) fn party<'e>(
 }
 
 /// Returns each ballot paper with its rows, ordered by round and then by decreasing votes.
-pub(crate) fn rows_by_paper(record: &Record) -> impl Iterator<Item = (&Contest, &Constituency, Vec<Row<'_>>)> {
+pub(crate) fn rows_by_paper(record: &Record) -> impl Iterator<Item = (&Contest, &Constituency, Vec<OutcomeRow<'_>>)> {
     let (contests, (blocking, accepted)) =
         (&record.election.contests, record.findings.count_severity(Severity::Blocking));
     // Missing stations are blocking findings too, but they affect only their own constituencies.
@@ -104,7 +103,7 @@ pub(crate) fn rows_by_paper(record: &Record) -> impl Iterator<Item = (&Contest, 
                 let votes = sums.constituencies.get(&paper.id).map_or(&[][..], |count| &count.votes);
                 single_round_rows(contest, paper, votes, determination, pending)
             };
-            rows.compact_sort_by_key(|row| (row.round, Reverse(row.votes)));
+            rows.sort_by_key(|row| (row.round, Reverse(row.votes)));
             (contest, paper, rows)
         })
     })
@@ -117,7 +116,7 @@ fn single_round_rows<'r>(
     votes: &[u64],
     determination: &Determination,
     pending: Option<&'static str>,
-) -> Vec<Row<'r>> {
+) -> Vec<OutcomeRow<'r>> {
     let lists = ListResults::new(determination);
     let base = share_base(determination).unwrap_or_else(|| votes.iter().copied().fold(0, u64::saturating_add));
     let round = if contest.round == Round::First { 1 } else { 2 };
@@ -125,7 +124,7 @@ fn single_round_rows<'r>(
     let row = |(index, option): (usize, &'r BallotOption)| {
         let (status, seats) =
             pending.map_or_else(|| option_status(option, &determination.outcome, &lists), |status| (status, None));
-        Row { option, is_list, round, votes: votes.get(index).copied(), method: None, base, status, seats }
+        OutcomeRow { option, is_list, round, votes: votes.get(index).copied(), method: None, base, status, seats }
     };
     paper.options.iter().enumerate().map(row).collect()
 }
@@ -154,7 +153,7 @@ fn option_status(option: &BallotOption, outcome: &Outcome, lists: &ListResults) 
 }
 
 /// Returns the rows of a ranked count. A candidate has none after being elected or eliminated.
-fn ranked_rows<'r>(contest: &Contest, paper: &'r Constituency, determination: &Determination) -> Vec<Row<'r>> {
+fn ranked_rows<'r>(contest: &Contest, paper: &'r Constituency, determination: &Determination) -> Vec<OutcomeRow<'r>> {
     let method = contest.ranked_method(paper).map(|(method, _)| method);
     let (mut rows, mut elected) = (Vec::new(), BTreeSet::new());
     for (counted, round) in determination.rounds.iter().zip(1..) {
@@ -168,7 +167,7 @@ fn ranked_rows<'r>(contest: &Contest, paper: &'r Constituency, determination: &D
                 Outcome::Unresolved { .. } => ("undecided", None),
                 _ => ("not-elected", Some(0)),
             };
-            rows.push(Row { option, is_list: false, round, votes: Some(votes), method, base, status, seats });
+            rows.push(OutcomeRow { option, is_list: false, round, votes: Some(votes), method, base, status, seats });
         }
         elected.extend(&counted.elected);
     }

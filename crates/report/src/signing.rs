@@ -3,15 +3,25 @@
 //! The record, and through its digests all figures, are never modified. Only a result that verifies can be signed, and
 //! only valid signatures by members are stored.
 
-use std::fs;
-use std::io;
 use std::path::{Path, PathBuf};
+use std::{fs, io};
 
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_record::audit::record::Audit;
-use saylau_record::public_key::{KeyError, PublicKey};
+use saylau_record::bundle::{Form, OUTPUTS, outputs};
+use saylau_record::difference::Difference;
+use saylau_record::disk::result_file::result_file;
+use saylau_record::disk::staging::{Staging, hold, overtaken, put, sync_folder, write_file};
+use saylau_record::error::Error;
+use saylau_record::record::Record;
+use saylau_record::signing::openssh;
+use saylau_record::signing::private_key::{PrivateKey, PrivateKeyError};
+use saylau_record::signing::public_key::{KeyError, PublicKey};
+use saylau_record::signing::signatures::{ALLOWED, FOLDER, SignatureFiles, Signatures, Standing, read_file};
+use saylau_record::signing::signers::{Signers, fingerprint};
+use saylau_record::signing::sshsig::{self, DISSENT, RECORD, SignatureError};
+use saylau_record::{digest, reading};
 use saylau_tally::commission::{Commission, Member};
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, visible};
 
 use crate::documents::{self, Documents, ELECTION};
@@ -20,20 +30,6 @@ use crate::verify::{CheckKind, Status, StoredResult, Verification, verify, verif
 use crate::verify_audit::{AUDIT, AuditVerification, is_audit, verify_audit};
 use crate::verify_vote::{is_vote, verify_vote};
 use crate::vote_record::{VOTE, VoteRecord};
-use saylau_record::bundle::{Form, OUTPUTS, outputs};
-use saylau_record::difference::Difference;
-use saylau_record::digest;
-use saylau_record::error::Error;
-use saylau_record::openssh;
-use saylau_record::private_key::{PrivateKey, PrivateKeyError};
-use saylau_record::reading;
-use saylau_record::record::Record;
-use saylau_record::result_file::result_file;
-use saylau_record::signatures::{ALLOWED, FOLDER, SignatureFiles, Signatures, Standing, read_file};
-use saylau_record::signers::{Signers, fingerprint};
-use saylau_record::sshsig::{self, DISSENT, RECORD, SignatureError};
-use saylau_record::staging::{Staging, hold, sync_folder};
-use saylau_record::staging::{overtaken, put, write_file};
 
 /// Returns the name of the file that `ssh-keygen -Y sign` writes next to the record.
 fn pending_signature_name(form: &Form) -> &'static str {
@@ -330,7 +326,7 @@ impl ToSign {
                     bytes.clone_from(&page);
                 }
             }
-            files.compact_sort_by_key(|(name, _)| *name);
+            files.sort_by_key(|(name, _)| *name);
             files.push((OUTPUTS, outputs(&files)));
         }
         let canonical = |path: &Path| fs::canonicalize(path).ok();

@@ -8,10 +8,10 @@ use saylau_record::audit::record::{Audit, AuditRecord, Audited, COUNTS, FILE, FO
 use saylau_record::bundle::Form;
 use saylau_record::difference::{Difference, difference};
 use saylau_record::digest;
+use saylau_record::disk::result_file::result_file;
 use saylau_record::error::Error;
 use saylau_record::record::Record;
-use saylau_record::result_file::result_file;
-use saylau_record::results_csv;
+use saylau_record::tables::results_csv;
 use saylau_tally::text::Text;
 
 use crate::documents::ELECTION;

@@ -2,27 +2,24 @@
 
 use std::path::Path;
 
-use serde_json::Value;
-
 use saylau_i18n::message::msg;
 use saylau_parliament::votes::chamber::{VoteOutcome, decide};
 use saylau_parliament::votes::motion::EDITION;
+use saylau_record::difference::{Difference, difference, json_difference};
+use saylau_record::disk::result_file::result_file;
+use saylau_record::error::Error;
+use saylau_record::tables::cell;
 use saylau_tally::finding::Severity;
+use serde_json::Value;
 
 use crate::documents::ELECTION;
-use crate::html;
 use crate::verify::{
     CheckKind, CheckOutcome, Recomputed, StoredResult, Verifiable as _, Verification, check_blocking,
     check_browser_verifier, check_findings, check_inputs_list, check_page, check_rejected, check_same_inputs,
     file_difference,
 };
 use crate::vote_record::{VOTE, Vote, VoteDocuments, VoteRecord, is_secret};
-use crate::votes_csv;
-use saylau_record::cell;
-use saylau_record::difference::Difference;
-use saylau_record::difference::{difference, json_difference};
-use saylau_record::error::Error;
-use saylau_record::result_file::result_file;
+use crate::{html, votes_csv};
 
 /// Returns `true` if the folder `out` contains the result of a vote rather than an election. For a damaged result, this
 /// is a best guess.
@@ -102,7 +99,7 @@ fn run_record_check(stored: &StoredResult<VoteRecord>, kind: CheckKind, record: 
         }
         CheckKind::Certified => check_certified(record).into(),
         CheckKind::Page => check_page(stored.file("report.html")?, html::render_vote(record), record.other_release()),
-        CheckKind::SecondProgram => check_browser_verifier(stored.file("verify.html")?, record.other_release()),
+        CheckKind::WebVerifier => check_browser_verifier(stored.file("verify.html")?, record.other_release()),
         CheckKind::InputsList => check_inputs_list(stored.file("inputs.sha256")?, &record.sources).into(),
         _ => return None,
     })

@@ -4,36 +4,31 @@
 
 use std::path::Path;
 
-use serde::{Deserialize, Serialize};
-
+use saylau_i18n::Words;
 use saylau_i18n::message::msg;
+use saylau_parliament::answers::chambers::outcome;
 use saylau_parliament::term::When;
 use saylau_parliament::votes::chamber::{Decision, VoteOutcome, decide};
 use saylau_parliament::votes::condition::Facts;
 use saylau_parliament::votes::motion::{EDITION, IN_FORCE_FROM, IN_FORCE_UNTIL, Motion};
 use saylau_parliament::votes::roll::{BodyCount, CountedMember};
-use saylau_tally::finding::{Finding, SetAside, Severity, Source};
-use saylau_tally::text::Text;
-
-use crate::documents::BROWSER_VERIFIER;
-use crate::findings_csv;
-use crate::html;
-use crate::verify::Verifiable;
-use crate::votes_csv;
-use saylau_i18n::Words;
-use saylau_parliament::answers::chambers::outcome;
 use saylau_record::bundle::{Bundle, Form, OUTPUTS};
-use saylau_record::canonical;
 use saylau_record::difference::Difference;
-use saylau_record::digest;
+use saylau_record::disk::overwrite::Overwrite;
+use saylau_record::disk::result_file::result_file;
+use saylau_record::disk::write::Written;
 use saylau_record::error::Error;
-use saylau_record::fit;
-use saylau_record::overwrite::Overwrite;
 use saylau_record::reading::{self, Stored};
 use saylau_record::record::FindingsRecord;
-use saylau_record::rejected_csv;
-use saylau_record::result_file::result_file;
-use saylau_record::write::Written;
+use saylau_record::tables::rejected_csv;
+use saylau_record::{canonical, digest, validate};
+use saylau_tally::finding::{Finding, SetAside, Severity, Source};
+use saylau_tally::text::Text;
+use serde::{Deserialize, Serialize};
+
+use crate::documents::BROWSER_VERIFIER;
+use crate::verify::Verifiable;
+use crate::{findings_csv, html, votes_csv};
 
 /// The folder layout of a vote's result.
 pub(crate) static VOTE: Form = Form {
@@ -135,7 +130,7 @@ impl Stored for VoteRecord {
 
     /// Validates the program name and title. Deciding the vote validates the counts.
     fn find_violation(&self) -> Option<Difference> {
-        fit::program(&self.program).or_else(|| fit::names("title", &self.title))
+        validate::program(&self.program).or_else(|| validate::names("title", &self.title))
     }
 }
 

@@ -2,11 +2,12 @@
 //!
 //! The rows add up to the record's counts, so members can check their own vote and anyone can check the totals.
 
+use saylau_parliament::votes::roll::Answers;
 use saylau_parliament::votes::roll::{Body, BodyCount, Choice, Counted, CountedMember, Doubt};
+use saylau_record::error::Error;
+use saylau_record::tables::cell;
 
 use crate::format::{csv_writer, render_error};
-use saylau_record::cell;
-use saylau_record::error::Error;
 
 /// The header row.
 pub(crate) const HEADER: [&str; 5] = ["body", "deputy", "vote", "file", "line"];
@@ -78,7 +79,7 @@ fn initial_count(body: Body, recorded: &[BodyCount]) -> BodyCount {
         // Some members with an unknown vote are known to have been present.
         present: Some(doubt.votes.saturating_sub(doubt.present)),
         doubt: Doubt { votes: 0, ..doubt },
-        ..BodyCount::totals(body, 0, 0, 0, 0, 0)
+        ..BodyCount::totals(body, 0, 0, Answers { votes_for: 0, against: 0, abstained: 0 })
     }
 }
 

@@ -98,7 +98,7 @@ fn matches_pattern(text: &str, pattern: &str) -> bool {
             Some((date, time)) => is_date(date) && digit_counts(time, ':') == [2, 2, 2],
             None => is_date(text),
         },
-        "^saylau [0-9]+\\.[0-9]+\\.[0-9]+$" => saylau_record::fit::program(text).is_none(),
+        "^saylau [0-9]+\\.[0-9]+\\.[0-9]+$" => saylau_record::validate::program(text).is_none(),
         "^[0-9a-f]{64}$" => text.len() == 64 && text.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f')),
         "^[0-9]{24,}$" => text.len() >= 24 && digits(text),
         "^[0-9]+/[0-9]+$" => text.split_once('/').is_some_and(|(above, below)| digits(above) && digits(below)),

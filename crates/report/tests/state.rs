@@ -1,6 +1,6 @@
 //! Tests the status, the margins and the certainty of partial counts.
 
-use saylau_record::signatures::{Signatures, Standing};
+use saylau_record::signing::signatures::{Signatures, Standing};
 use saylau_record::state::{Progress, State};
 use saylau_report::{Documents, render_text};
 use saylau_tally::election::ContestKind;

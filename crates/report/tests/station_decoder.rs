@@ -1,6 +1,6 @@
 //! An independent decoder for the station data in a report page, written from the format description.
 
-use saylau_record::base64;
+use saylau_record::signing::base64;
 use serde_json::Value;
 
 /// Decodes the rows in the layout of `results.csv`: contest, region, constituency, station, then every reported figure.

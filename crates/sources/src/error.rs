@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::text::{Language, visible};
 
-use crate::excerpt;
+use crate::excerpt::{self, Style};
 use crate::toml_text::TomlText;
 
 /// An error reading a folder or file.
@@ -327,7 +327,7 @@ impl Error {
         // The help may quote the file, so escape control characters.
         let shown = |help: &str| help.lines().map(|line| visible(line).into_owned()).collect::<Vec<_>>().join("\n");
         let help = self.help_in(language).map(shown);
-        excerpt::render(self.0.kind.code(), &title, place.as_ref(), help.as_deref(), colour, language)
+        excerpt::render(self.0.kind.code(), &title, place.as_ref(), help.as_deref(), Style { colour, language })
     }
 }
 

@@ -24,14 +24,22 @@ pub struct Excerpt<'a> {
     pub label: &'a str,
 }
 
+/// How a message is rendered.
+#[derive(Clone, Copy)]
+pub struct Style {
+    /// Whether to use terminal colours.
+    pub colour: bool,
+    /// The language of labels.
+    pub language: Language,
+}
+
 /// Renders an error with its code, excerpt and hint, without a trailing newline.
 pub fn render(
     code: &str,
     title: &str,
     excerpt: Option<&Excerpt>,
     help: Option<&str>,
-    colour: bool,
-    language: Language,
+    Style { colour, language }: Style,
 ) -> String {
     let title = Level::ERROR.with_name(msg!("label-error").get(language).to_owned()).primary_title(title);
     let title = if code.is_empty() { title } else { title.id(code) };
@@ -69,8 +77,7 @@ pub fn render_finding(
     message: &str,
     row: Option<(u64, &str)>,
     (expected, help): (&str, Option<&str>),
-    colour: bool,
-    language: Language,
+    Style { colour, language }: Style,
 ) -> String {
     let (level, name) = match finding.severity {
         Severity::Blocking => (Level::ERROR, msg!("label-error")),
@@ -131,7 +138,13 @@ mod tests {
         let place = Place { file: "protocols.csv".to_owned(), line, column };
         let finding = Finding::new(Code::VotesNotANumber, Severity::Blocking).at(place);
         let expected = ("expected digits", None);
-        let picture = render_finding(&finding, "no number", Some((3, row)), expected, false, Language::English);
+        let picture = render_finding(
+            &finding,
+            "no number",
+            Some((3, row)),
+            expected,
+            Style { colour: false, language: Language::English },
+        );
         picture.lines().map(|line| line.trim_end().to_owned()).collect()
     }
 
@@ -161,7 +174,13 @@ mod tests {
             .at(place)
             .with("sheet_cell", saylau_tally::outcome::Value::Text("Итоги!C3".to_owned()));
         let row = Some((3, "\"Ақмола, қала\",12,4l2,7"));
-        let picture = render_finding(&finding, "no number", row, ("expected digits", None), false, Language::English);
+        let picture = render_finding(
+            &finding,
+            "no number",
+            row,
+            ("expected digits", None),
+            Style { colour: false, language: Language::English },
+        );
         let lines: Vec<&str> = picture.lines().map(str::trim_end).collect();
         assert_eq!(lines[0], "error[votes-not-a-number]: no number");
         assert_eq!(lines[3..5], ["3 | \"Ақмола, қала\",12,4l2,7", "  |                   ^^^ expected digits"]);

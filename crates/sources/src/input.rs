@@ -135,11 +135,14 @@ pub enum Entry {
 
 impl From<fs::FileType> for Entry {
     fn from(kind: fs::FileType) -> Self {
-        match () {
-            () if kind.is_file() => Self::File,
-            () if kind.is_dir() => Self::Folder,
-            () if kind.is_symlink() => Self::Link,
-            () => Self::Other,
+        if kind.is_file() {
+            Self::File
+        } else if kind.is_dir() {
+            Self::Folder
+        } else if kind.is_symlink() {
+            Self::Link
+        } else {
+            Self::Other
         }
     }
 }
@@ -267,7 +270,7 @@ impl InputPath {
 
     /// Starts a copy for the reader of this file to fill, if one is needed.
     pub fn begin_copy(&self) -> Option<Arc<EarlyCopy>> {
-        self.store.copies.as_ref().filter(|_| self.is_on_disk())?.begin(&self.path, self.length()?)
+        if self.is_on_disk() { self.store.copies.as_ref()?.begin(&self.path, self.length()?) } else { None }
     }
 
     /// Returns the result of `read` for this input and `wanted`. While the store is shared, `read` runs once per value

@@ -76,8 +76,8 @@ pub fn stacked(bytes: &Bytes, delimiter: u8, begins: &str) -> Result<Reshaped, E
             continue;
         }
         single.push((row.place, cells.iter().map(|cell| (*cell).to_owned()).collect()));
-        if second.is_some() {
-            for (place, cells) in single.drain(..).filter(|_| !columns.is_empty()) {
+        if second.is_some() && !columns.is_empty() {
+            for (place, cells) in single.drain(..) {
                 let figures = columns.iter().zip(cells).filter_map(|(column, cell)| Some(((*column)?, cell)));
                 rows.push((place, std::iter::once((0, title.clone())).chain(figures).collect()));
             }

@@ -265,15 +265,15 @@ mod tests {
 
     #[test]
     fn suggests_matching_setting() {
-        let told = |cell: &str| Numbers::setting_for(cell.as_bytes());
-        assert_eq!(told("1 234").as_deref(), Some("numbers = { thousands = \" \" }"));
-        assert_eq!(told("1\u{a0}234,00").as_deref(), Some("numbers = { thousands = \" \", decimal = \",\" }"));
-        assert_eq!(told("1234.0").as_deref(), Some("numbers = { decimal = \".\" }"));
-        assert_eq!(told("1,234").as_deref(), Some("numbers = { thousands = \",\" }"));
-        assert_eq!(told("1,234 (5.67)").as_deref(), Some("numbers = { thousands = \",\", share = true }"));
-        assert_eq!(told("=\"017\"").as_deref(), Some("cells = \"formula-text\""));
+        let setting = |cell: &str| Numbers::setting_for(cell.as_bytes());
+        assert_eq!(setting("1 234").as_deref(), Some("numbers = { thousands = \" \" }"));
+        assert_eq!(setting("1\u{a0}234,00").as_deref(), Some("numbers = { thousands = \" \", decimal = \",\" }"));
+        assert_eq!(setting("1234.0").as_deref(), Some("numbers = { decimal = \".\" }"));
+        assert_eq!(setting("1,234").as_deref(), Some("numbers = { thousands = \",\" }"));
+        assert_eq!(setting("1,234 (5.67)").as_deref(), Some("numbers = { thousands = \",\", share = true }"));
+        assert_eq!(setting("=\"017\"").as_deref(), Some("cells = \"formula-text\""));
         for hopeless in ["4l2", "412", "10.5", "-1", "1e9", "", "#REF!", "1,23"] {
-            assert_eq!(told(hopeless), None, "{hopeless}");
+            assert_eq!(setting(hopeless), None, "{hopeless}");
         }
     }
 

@@ -355,7 +355,10 @@ impl<'a> Sheet<'a> {
             // Only the last header row determines the number of cells.
             self.width = None;
             self.header_at = place;
-            let Some(headers) = headers.filter(|_| !unclosed) else { return Err(self.bad_header(unclosed)) };
+            if unclosed {
+                return Err(self.bad_header(unclosed));
+            }
+            let Some(headers) = headers else { return Err(self.bad_header(unclosed)) };
             self.headers = headers;
         }
         self.width = (self.shape.header_rows > 0).then_some(self.headers.len());

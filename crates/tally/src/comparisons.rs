@@ -11,7 +11,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::citation::Citation;
 use crate::count::Overflow;
-use crate::sort::CompactSort;
 use crate::text::Id;
 
 /// The change to an outcome when a comparison no longer holds.
@@ -102,7 +101,7 @@ impl Decisive {
             return Ok(None);
         };
         let mut classes: Vec<usize> = (0..self.weights.len().min(counts.len())).collect();
-        classes.compact_sort_by_key(|class| Reverse(self.weights[*class]));
+        classes.sort_by_key(|class| Reverse(self.weights[*class]));
         let (mut counts, mut ballots) = (counts.to_vec(), 0_u64);
         for class in classes {
             let gain = self.weights[class].checked_sub(*min_weight).ok_or(Overflow)?;
@@ -194,7 +193,7 @@ pub fn fewest_in_groups(groups: &[Group], needed: usize, overall: Option<Group>)
     let yes: Vec<u64> = groups.iter().map(|group| group.yes).collect();
     if passing.len() >= needed && overall.is_none_or(|all| all.meets_threshold()) {
         let mut order = passing.clone();
-        order.compact_sort_by_key(|group| groups[*group].votes_to_fail());
+        order.sort_by_key(|group| groups[*group].votes_to_fail());
         order.truncate(passing.len() + 1 - needed);
         let group_margin: u64 = order.iter().map(|group| groups[*group].votes_to_fail()).sum();
         let overall_margin =
@@ -212,7 +211,7 @@ pub fn fewest_in_groups(groups: &[Group], needed: usize, overall: Option<Group>)
     if order.len() < needed {
         return None;
     }
-    order.compact_sort_by_key(|group| groups[*group].votes_to_pass());
+    order.sort_by_key(|group| groups[*group].votes_to_pass());
     order.truncate(needed);
     let group_margin: u64 = order.iter().map(|group| groups[*group].votes_to_pass()).sum();
     let after: Vec<u64> = (0..groups.len())

@@ -88,12 +88,12 @@ impl Finding {
     }
 
     fn stored_sentence(&self) -> &str {
-        self.text("en").filter(|_| self.code == Code::ReadingAssumed).unwrap_or_default()
+        if self.code == Code::ReadingAssumed { self.text("en").unwrap_or_default() } else { "" }
     }
 
     /// Returns the code of the check that raised this warning about how the files were read, such as `near-names`.
     pub fn check(&self) -> Option<&str> {
-        self.text("check").filter(|_| self.code == Code::ReadingAssumed)
+        if self.code == Code::ReadingAssumed { self.text("check") } else { None }
     }
 
     /// Returns the named value if it is a number.

@@ -6,7 +6,6 @@ use std::sync::OnceLock;
 
 use serde::{Deserialize, Serialize};
 
-use crate::sort::CompactSort;
 use crate::text::Id;
 
 /// The length up to which a scan is faster than an index.
@@ -37,7 +36,7 @@ impl<T: HasId> IdList<T> {
         }
         let index = self.index.get_or_init(|| {
             let mut index: Box<[usize]> = (0..self.items.len()).collect();
-            index.compact_sort_by_key(|position| id_at(*position));
+            index.sort_by_key(|position| id_at(*position));
             index
         });
         let first = index.partition_point(|position| id_at(*position) < id);

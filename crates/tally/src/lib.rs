@@ -50,6 +50,8 @@ pub mod expected;
 pub mod finding;
 mod finding_code;
 mod id_list;
+#[doc(hidden)]
+pub mod iter;
 mod kind;
 pub mod law;
 #[doc(hidden)]
@@ -65,8 +67,7 @@ pub mod rules;
 #[doc(hidden)]
 pub mod secrecy;
 pub mod share;
-#[doc(hidden)]
-pub mod sort;
+mod step_key;
 pub mod text;
 mod verdict;
 mod votes;

@@ -14,6 +14,8 @@ use crate::rules::ranked::Inactive;
 use crate::share::Threshold;
 use crate::text::{Id, Text};
 
+pub use crate::step_key::StepKey;
+
 /// The outcome in one constituency, with its justification.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Determination {
@@ -229,8 +231,8 @@ pub enum DecisionKind {
 pub struct Step {
     /// The provision that the step applies.
     pub citation: Citation,
-    /// The key of the message that describes the step. Documents look it up in each language as `step-<key>`.
-    pub key: String,
+    /// What the step does.
+    pub key: StepKey,
     /// The arguments of the message, by name.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub values: BTreeMap<String, Value>,
@@ -241,15 +243,15 @@ pub struct Step {
 
 impl Citation {
     /// Creates a step without values that applies this provision.
-    pub fn step(&self, key: &str) -> Step {
+    pub fn step(&self, key: impl Into<StepKey>) -> Step {
         Step::new(self.clone(), key)
     }
 }
 
 impl Step {
     /// Creates a step without values.
-    pub fn new(citation: Citation, key: &str) -> Self {
-        Self { citation, key: key.to_owned(), values: BTreeMap::new(), comparison: None }
+    pub fn new(citation: Citation, key: impl Into<StepKey>) -> Self {
+        Self { citation, key: key.into(), values: BTreeMap::new(), comparison: None }
     }
 
     /// Adds a named value.

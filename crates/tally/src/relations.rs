@@ -65,7 +65,10 @@ pub fn are_all_votes(votes: u64, account: impl Fn(Account) -> Option<u64>) -> bo
 /// ballots in the boxes are reported without any invalid ones.
 pub fn invalid_with_parts(count: &Count, votes_each: u64) -> Option<u64> {
     let parts = [Account::Blank, Account::Overvoted].into_iter().filter_map(|part| count.account(part));
-    let parts = parts.reduce(u64::saturating_add).filter(|_| votes_each == 1)?;
+    if votes_each != 1 {
+        return None;
+    }
+    let parts = parts.reduce(u64::saturating_add)?;
     let Some(invalid) = count.account(Account::Invalid) else { return count.account(Account::InBoxes).map(|_| parts) };
     // If the boxes add up without the blank and overvoted ballots, then those figures are the wrong ones.
     let adds_up =

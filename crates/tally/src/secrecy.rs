@@ -14,7 +14,7 @@ use crate::finding::{Code, Finding, Severity};
 use crate::outcome::Value;
 use crate::text::Id;
 
-/// The codes of all findings that [`told`] can return.
+/// The codes of all findings that [`disclosures`] can return.
 pub const CODES: [Code; 2] = [Code::FewBallots, Code::OneChoice];
 
 /// The default minimum number of ballots. With only two ballots, each voter can deduce the other's vote.
@@ -108,7 +108,7 @@ impl<'a> RevealTest<'a> {
     /// Returns an error if a sum of the figures overflows `u64`.
     pub fn reveals<'s>(&self, stations: impl IntoIterator<Item = &'s Id>, count: &Count) -> Result<bool, Overflow> {
         Ok(self.weighted.are_few((&self.contest.id, self.constituency), stations, self.min_ballots)
-            || !told(count, &self.options, self.contest.votes_each, self.min_ballots)?.is_empty())
+            || !disclosures(count, &self.options, self.contest.votes_each, self.min_ballots)?.is_empty())
     }
 }
 
@@ -170,7 +170,12 @@ impl Policy {
 /// # Errors
 ///
 /// Returns an error if a sum of the figures overflows `u64`.
-pub fn told(count: &Count, options: &[&Id], votes_each: u64, min_ballots: u64) -> Result<Vec<Finding>, Overflow> {
+pub fn disclosures(
+    count: &Count,
+    options: &[&Id],
+    votes_each: u64,
+    min_ballots: u64,
+) -> Result<Vec<Finding>, Overflow> {
     let mut findings = Vec::new();
     if min_ballots == 0 {
         return Ok(findings);
@@ -188,7 +193,9 @@ pub fn told(count: &Count, options: &[&Id], votes_each: u64, min_ballots: u64) -
     }
     let unanimous = options.len() > 1 && reported(Account::Invalid) == 0 && reported(Account::NotCounted) == 0;
     let only = options.iter().zip(&count.votes).find(|(_, option_votes)| **option_votes == votes && votes > 0);
-    if let Some((option, _)) = only.filter(|_| unanimous) {
+    if let Some((option, _)) = only
+        && unanimous
+    {
         let finding = Finding::new(Code::OneChoice, Severity::Warning);
         findings.push(finding.with("option", Value::Option((*option).clone())).with("votes", votes));
     }
@@ -211,7 +218,7 @@ mod tests {
     ) -> Vec<String> {
         let ids: Vec<Id> = (0..votes.len()).map(|number| Id::new(number.to_string()).unwrap()).collect();
         let count = Count::of_station(votes.to_vec(), accounts.iter().copied());
-        let findings = told(&count, &ids.iter().collect::<Vec<_>>(), votes_each, min_ballots).unwrap();
+        let findings = disclosures(&count, &ids.iter().collect::<Vec<_>>(), votes_each, min_ballots).unwrap();
         findings.into_iter().map(|finding| finding.code).collect()
     }
 

@@ -61,8 +61,10 @@ fn normalised_outcome(determination: &Determination) -> (Outcome, BTreeSet<Id>) 
 }
 
 fn admitted(determination: &Determination) -> BTreeSet<Id> {
-    let steps =
-        determination.steps.iter().filter(|step| step.key.starts_with("list-admitted") || step.key == "own-bar-met");
+    let steps = determination
+        .steps
+        .iter()
+        .filter(|step| step.key.as_str().starts_with("list-admitted") || step.key == "own-bar-met");
     let lists = steps.filter_map(|step| match step.values.get("list") {
         Some(Value::Option(list)) => Some(list.clone()),
         _ => None,

@@ -195,7 +195,7 @@ pub(super) fn assert_steps_are_listed(determination: &Determination) {
     assert!(!determination.steps.is_empty(), "outcome has no steps: {:?}", determination.outcome);
     let both = determination.steps.iter().map(|step| (step, STEPS));
     for (step, list) in both.chain(determination.flags.iter().map(|flag| (flag, FLAGS))) {
-        let listed = list.iter().find(|(key, _)| *key == step.key);
+        let listed = list.iter().find(|(key, _)| step.key == *key);
         let mut expected = listed.unwrap_or_else(|| panic!("`{}` is not listed", step.key)).1.to_vec();
         expected.sort_unstable();
         let values: Vec<&str> = step.values.keys().map(String::as_str).collect();

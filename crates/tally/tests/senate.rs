@@ -13,7 +13,7 @@ fn college(votes: &[(&str, u64)], invalid: u64, electors: u64) -> Poll {
 fn repeat_reason(steps: &[Step]) -> &str {
     let [.., repeat_reason, last] = steps else { panic!("expected at least two steps") };
     assert_eq!((last.key.as_str(), &*last.citation.article), ("repeated-within-two-months", "80"));
-    &repeat_reason.key
+    repeat_reason.key.as_str()
 }
 
 #[test]

@@ -2,9 +2,10 @@
 
 use std::path::Path;
 
+use saylau_record::disk::result_file::result_file;
 use saylau_record::record::{Record, read_record_at};
-use saylau_record::result_file::result_file;
-use saylau_record::{digest, replaced, results_csv};
+use saylau_record::tables::results_csv;
+use saylau_record::{digest, replaced};
 use saylau_tally::count::ContestCount;
 use saylau_tally::replacement::{Comparison, EarlierResults, NewProtocol};
 

@@ -70,7 +70,9 @@ impl ElectionNight {
         let papers = if is_complete { self.papers() } else { FigureIndex::new() };
         let Some(definition) = &self.definition else { return Vec::new() };
         match (definition.station(&sheet.station), definition.form(sheet)) {
-            (Some(station), Some(form)) => find_anomalies(&papers, sheet, station, form, figures, is_complete),
+            (Some(station), Some(form)) => {
+                find_anomalies(&papers, sheet, station, EnteredSheet { form, figures, is_complete })
+            }
             _ => Vec::new(),
         }
     }
@@ -88,7 +90,12 @@ impl ElectionNight {
     pub fn anomalous(&self) -> Vec<(SheetId, Vec<Anomaly>)> {
         let papers = self.papers();
         let anomalous = |(sheet, station, form): (SheetId, &Station, Form)| {
-            let mut anomalies = find_anomalies(&papers, &sheet, station, form, &self.figures(&sheet)?, true);
+            let mut anomalies = find_anomalies(
+                &papers,
+                &sheet,
+                station,
+                EnteredSheet { form, figures: &self.figures(&sheet)?, is_complete: true },
+            );
             anomalies.retain(|anomaly| match anomaly {
                 Anomaly::Contradiction(finding) => {
                     !self.accepts(&finding.clone().about(&sheet.contest).station(&sheet.station))
@@ -112,14 +119,20 @@ impl ElectionNight {
     }
 }
 
+/// The figures of a sheet as they were entered.
+#[derive(Clone, Copy)]
+struct EnteredSheet<'a> {
+    form: Form<'a>,
+    figures: &'a Figures,
+    is_complete: bool,
+}
+
 /// Finds the anomalies in `figures`, including duplicates of the figures in `papers`.
 fn find_anomalies(
     papers: &FigureIndex,
     sheet: &SheetId,
     station: &Station,
-    form: Form,
-    figures: &Figures,
-    is_complete: bool,
+    EnteredSheet { form, figures, is_complete }: EnteredSheet,
 ) -> Vec<Anomaly> {
     let mut anomalies: Vec<Anomaly> = form.contradictions(figures).into_iter().map(Anomaly::Contradiction).collect();
     let line = |account: Account| figures.get(account.name()).copied();

@@ -5,7 +5,7 @@ use std::cmp::Reverse;
 use askama::Template;
 use saylau_i18n::tr;
 
-use super::{Fields, Frame, Row, station, station_note};
+use super::{Fields, Frame, SheetRow, station, station_note};
 use crate::night::{Anomaly, ElectionNight, Person, Role, SheetId, State};
 
 /// The number of missing stations to list, largest first.
@@ -22,20 +22,20 @@ pub struct Board<'a> {
     all: usize,
     closed: bool,
     /// The sheets that the user can type now.
-    to_type: Vec<Row>,
+    to_type: Vec<SheetRow>,
     /// For the secretary and the chair: the counted sheets that do not add up, and those with unusual figures.
-    anomalous: [(String, Vec<Row>); 2],
+    anomalous: [(String, Vec<SheetRow>); 2],
     /// The missing sheets, largest station first.
-    awaited: Vec<Row>,
+    awaited: Vec<SheetRow>,
     /// A note about the missing sheets that are not listed.
     more: Option<String>,
     oversees: bool,
     /// The sheets that must be typed again because three entries differed.
-    retype: Vec<Row>,
+    retype: Vec<SheetRow>,
     /// The number of results, or 0 if the last one is not offered to this person for printing.
     results: usize,
     /// The search text and its results.
-    found: Option<(String, Vec<Row>)>,
+    found: Option<(String, Vec<SheetRow>)>,
 }
 
 impl<'a> Board<'a> {
@@ -46,22 +46,25 @@ impl<'a> Board<'a> {
         let state = |sheet: &SheetId| night.state(sheet);
         let described = |sheet: &SheetId, with_state: bool| {
             let state = with_state.then(|| words.status(night, sheet));
-            Row::new(sheet, night, words, station_note(night, sheet, state, words))
+            SheetRow::new(sheet, night, words, station_note(night, sheet, state, words))
         };
         let mut missing: Vec<&SheetId> = in_order.iter().filter(|sheet| state(sheet).awaits_paper()).collect();
         missing.sort_by_key(|sheet| Reverse(station(night, &sheet.station).and_then(|station| station.on_list)));
         let awaited = missing.iter().take(MAX_LISTED).map(|sheet| described(sheet, state(sheet) == State::SentBack));
         let to_type = in_order.iter().filter(|sheet| night.can_type(&person.id, sheet));
-        let to_type = to_type
-            .map(|sheet| Row { again: state(sheet) == State::Differs, ..Row::new(sheet, night, words, String::new()) });
-        let retype =
-            in_order.iter().filter_map(|sheet| Some(Row::new(sheet, night, words, words.retype_notice(night, sheet)?)));
+        let to_type = to_type.map(|sheet| SheetRow {
+            again: state(sheet) == State::Differs,
+            ..SheetRow::new(sheet, night, words, String::new())
+        });
+        let retype = in_order
+            .iter()
+            .filter_map(|sheet| Some(SheetRow::new(sheet, night, words, words.retype_notice(night, sheet)?)));
         let oversees = person.role >= Role::Secretary;
         let (mut contradictions, mut unusual) = (Vec::new(), Vec::new());
         for (sheet, found) in if oversees { night.anomalous() } else { Vec::new() } {
             let text = words.anomalies(&found, night).join(" ");
             let list = if found.iter().any(Anomaly::is_blocking) { &mut contradictions } else { &mut unusual };
-            list.push(Row::new(&sheet, night, words, text));
+            list.push(SheetRow::new(&sheet, night, words, text));
         }
         let found = query.has("find").then(|| {
             let wanted = query.get("find").trim().to_lowercase();

@@ -8,8 +8,8 @@ use saylau_tally::text::Id;
 
 use super::correct::ProposalView;
 use super::count::Count;
-use super::decision::DecisionForm;
-use super::{Fields, Frame, Row, query, station_note, title};
+use super::decision::{DecisionForm, Matter};
+use super::{Fields, Frame, SheetRow, query, station_note, title};
 use crate::night::{Anomaly, ElectionNight, MISSING, SheetId, State};
 use crate::words::Words;
 
@@ -32,7 +32,7 @@ pub struct Close<'a> {
     missing: Vec<Missing>,
     missing_label: String,
     /// The protocols that have arrived but need more entries.
-    awaiting_entry: Vec<Row>,
+    awaiting_entry: Vec<SheetRow>,
     /// The pending corrections.
     pending_corrections: Vec<ProposalView>,
     /// Figures that contradict each other.
@@ -113,8 +113,12 @@ fn decided(
 ) -> Option<(String, Option<DecisionForm>)> {
     let RecordedDecision { contest, constituency, question, among, chosen, .. } = decision;
     let (election, language) = (&night.definition()?.election, words.language());
-    let form =
-        DecisionForm::new(election, contest, constituency, *question, among, *question != QuestionKind::Reading, words);
+    let form = DecisionForm::new(
+        election,
+        Matter { contest, constituency, kind: *question, among },
+        *question != QuestionKind::Reading,
+        words,
+    );
     let by =
         if decision.by == DecisionKind::Lot { tr!(words, "desk-decide-lot") } else { tr!(words, "desk-decide-ruling") };
     let author = decision.author.iter().map(|author| author.get(language).to_owned());
@@ -178,21 +182,29 @@ fn missing(night: &ElectionNight, typed: &Fields, words: &Words) -> Vec<Missing>
     sheets.iter().map(row).collect()
 }
 
+/// What stands between the desk and its result.
+pub struct Progress {
+    /// The warnings that the chair must see.
+    pub warnings: Vec<WarningRow>,
+    /// What prevents a result.
+    pub blockers: Vec<Blocker>,
+    /// The last result.
+    pub result: Option<ResultSummary>,
+}
+
 impl<'a> Close<'a> {
     /// Creates the page. `typed` is a rejected form, and `next_id` generates a request ID for each form.
     pub fn new(
         frame: Frame<'a>,
         night: &ElectionNight,
-        warnings: Vec<WarningRow>,
-        blockers: Vec<Blocker>,
-        result: Option<ResultSummary>,
+        Progress { warnings, blockers, result }: Progress,
         typed: &'a Fields,
         next_id: impl Fn() -> String,
     ) -> Self {
         let words = frame.words;
         let missing = missing(night, typed, words);
         let awaiting_entry = uncounted(night).filter_map(|sheet| {
-            night.state(&sheet).awaits_entry().then(|| Row::new(&sheet, night, words, words.status(night, &sheet)))
+            night.state(&sheet).awaits_entry().then(|| SheetRow::new(&sheet, night, words, words.status(night, &sheet)))
         });
         let pending_corrections = night.corrections().iter().filter(|found| found.is_pending());
         let findings = night.obstacles();

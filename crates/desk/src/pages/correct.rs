@@ -70,15 +70,23 @@ struct CorrectionForm {
     lines: Vec<(String, String, String)>,
 }
 
+/// The state of the form.
+pub struct CorrectionState<'a> {
+    /// The chosen sheet.
+    pub sheet: Option<&'a SheetId>,
+    /// What was typed.
+    pub typed: &'a Fields,
+    /// The warnings to acknowledge, and their token.
+    pub warnings: (String, String),
+}
+
 impl<'a> Correct<'a> {
     /// Creates the page, with a form if `sheet` is counted. `next_id` generates a request ID for each form.
     pub fn new(
         frame: Frame<'a>,
         night: &ElectionNight,
         person: &Person,
-        sheet: Option<&SheetId>,
-        typed: &'a Fields,
-        warnings: (String, String),
+        CorrectionState { sheet, typed, warnings }: CorrectionState<'a>,
         next_id: impl Fn() -> String,
     ) -> Self {
         let words = frame.words;
@@ -107,7 +115,7 @@ impl<'a> Correct<'a> {
         Self {
             request_id: next_id(),
             corrections: corrections.collect(),
-            sheet: sheet.filter(|_| has_result).and_then(|sheet| CorrectionForm::new(night, sheet, words)),
+            sheet: if has_result { sheet.and_then(|sheet| CorrectionForm::new(night, sheet, words)) } else { None },
             has_result,
             contests: contests.map(|one| (one.id.clone(), one.title.get(words.language()).to_owned())).collect(),
             typed,

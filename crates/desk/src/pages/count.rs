@@ -114,7 +114,7 @@ impl Standing {
         };
         // Without figures, the lead says that no station has reported, which is untrue if one awaits an entry.
         let has_lead = if is_counted { !is_result } else { audience != Audience::Deciding };
-        let flags = race.flags.iter().filter(|_| audience != Audience::Hall && outcome.is_some());
+        let flags = (audience != Audience::Hall && outcome.is_some()).then(|| race.flags.iter()).into_iter().flatten();
         Self {
             place: race.place.clone(),
             stations: tr!(words, "desk-count-stations", counted = race.counted, total = all),

@@ -20,14 +20,24 @@ pub struct DecisionForm {
     pub(super) options: Vec<(Id, String)>,
 }
 
+/// What the commission must decide.
+#[derive(Clone, Copy)]
+pub struct Matter<'a> {
+    /// The contest.
+    pub contest: &'a Id,
+    /// Its constituency.
+    pub constituency: &'a Id,
+    /// The kind of question.
+    pub kind: QuestionKind,
+    /// The options to choose from.
+    pub among: &'a [Id],
+}
+
 impl DecisionForm {
     /// Creates the form. It offers a lot only if `by_lot` is `true`.
     pub fn new(
         election: &Election,
-        contest: &Id,
-        constituency: &Id,
-        kind: QuestionKind,
-        among: &[Id],
+        Matter { contest, constituency, kind, among }: Matter,
         by_lot: bool,
         words: &Words,
     ) -> Self {

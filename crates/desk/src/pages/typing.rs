@@ -170,7 +170,10 @@ pub fn figures(typed: &Fields) -> Result<Figures, String> {
     filled
         .map(|(line, value)| {
             let is_number = value.bytes().all(|byte| byte.is_ascii_digit());
-            let figure = value.parse().ok().filter(|_| is_number).ok_or_else(|| line.to_owned())?;
+            let figure = match value.parse() {
+                Ok(figure) if is_number => figure,
+                _ => return Err(line.to_owned()),
+            };
             Ok((line.to_owned(), figure))
         })
         .collect()

@@ -6,8 +6,8 @@ use std::time::SystemTime;
 use std::{fs, io};
 
 use saylau_i18n::message::{Message, msg};
-use saylau_record::put_files::put_files;
-use saylau_record::staging::parent;
+use saylau_record::disk::put_files::put_files;
+use saylau_record::disk::staging::parent;
 
 use crate::folder::FolderError;
 

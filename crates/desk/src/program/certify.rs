@@ -10,7 +10,7 @@ use saylau_i18n::wording::{self, Names};
 use saylau_ingest::count;
 use saylau_job::{Election, Input, announced_commission};
 use saylau_record::certification::Certification;
-use saylau_record::signatures::{SignatureFiles, Signatures};
+use saylau_record::signing::signatures::{SignatureFiles, Signatures};
 use saylau_report::finding_messages;
 use saylau_tally::finding::{Finding, Severity};
 use saylau_tally::outcome::{Determination, Outcome, QuestionKind};
@@ -204,7 +204,12 @@ fn open_question(
     let cause = cause.or_else(|| Some(wording::step(steps.last()?, &names, words))).unwrap_or_default();
     let form = (question.kind != QuestionKind::MissingFigure).then(|| {
         let by_lot = wording::allows_lot(question, steps);
-        DecisionForm::new(election, contest, constituency, question.kind, &question.among, by_lot, words)
+        DecisionForm::new(
+            election,
+            Matter { contest, constituency, kind: question.kind, among: &question.among },
+            by_lot,
+            words,
+        )
     });
     let message = format!("{cause} {}", wording::plain_outcome(outcome, &names, words));
     Some(Blocker { message, help: tr!(words, "desk-decide-missing-figure"), question: form, finding: None })

@@ -53,7 +53,7 @@ pub fn run() -> ExitCode {
         return saylau_cli::run([OsString::from("saylau")].into_iter().chain(given));
     }
     // A double-click passes no arguments. Use the same folder as the Linux menu entry.
-    let own_folder = std::env::home_dir().filter(|_| cfg!(windows) && given.peek().is_none());
+    let own_folder = if cfg!(windows) && given.peek().is_none() { std::env::home_dir() } else { None };
     let own_folder = own_folder.map(|home| home.join("saylau").into_os_string());
     let is_clicked = own_folder.is_some();
     let arguments = Arguments::parse_from([program].into_iter().chain(given).chain(own_folder));

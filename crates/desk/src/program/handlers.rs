@@ -173,7 +173,8 @@ fn sign_in(desk: &mut Desk, request: &Request, words: &Words) -> Result<Response
     // Restore a form only for the person who filled it in.
     let before = session(desk, request).map_or(Ok(None), |before| desk.store.session(&before))?;
     let is_same_person = before.is_some_and(|(before, _)| before == person.id.as_str());
-    let Some((path, form)) = kept(request).filter(|_| is_same_person) else {
+    let kept_form = if is_same_person { kept(request) } else { None };
+    let Some((path, form)) = kept_form else {
         return Ok(Response::redirect("/").with_cookie(&desk.cookie, &cookie));
     };
     let restored = request.with_form(path, form);

@@ -3,10 +3,10 @@
 use std::fs;
 
 use saylau_i18n::message::msg;
+use saylau_record::disk::result_file::result_file;
 use saylau_record::error::Error as RecordError;
-use saylau_record::private_key::{PrivateKey, PrivateKeyError};
-use saylau_record::result_file::result_file;
-use saylau_record::sshsig::{self, RECORD};
+use saylau_record::signing::private_key::{PrivateKey, PrivateKeyError};
+use saylau_record::signing::sshsig::{self, RECORD};
 use saylau_report::{SignWith, ToSign};
 
 use super::desk::{Desk, Failure};

@@ -48,7 +48,7 @@ impl Desk {
         let result = self.election().option("provisional", true).certify();
         let result = result.map_err(|error| Failure::Other(error.message().clone()))?;
         let (found, documents) = (&result.counted().decided.loaded.findings, result.documents());
-        Ok((documents.record().clone(), [found, documents.told()].concat()))
+        Ok((documents.record().clone(), [found, documents.late_findings()].concat()))
     }
 
     fn format_count(

@@ -43,7 +43,7 @@ impl Import {
     /// Returns the lines of all ballot papers. If constituencies have their own, each begins with the shared names.
     pub(super) fn paper(&self) -> Vec<Candidate> {
         let has_local = self.papers.keys().any(Option::is_some);
-        let shared = self.papers.get(&None).filter(|_| has_local);
+        let shared = if has_local { self.papers.get(&None) } else { None };
         let mut lines = Vec::new();
         for (constituency, names) in self.papers.iter().filter(|(place, _)| place.is_some() == has_local) {
             let line = |name: &String| Candidate {

@@ -14,7 +14,6 @@ use saylau_tally::election::{Contest, Election, Role};
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::law::{annulment_rule, repeat_voting_months};
 use saylau_tally::replacement::Figures;
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use super::assemble::{Assembled, SourceGroup, StationEntry};
@@ -151,7 +150,7 @@ impl Annuller<'_> {
             let message = msg!("nothing-to-annul", contest = self.contest.id, place);
             return Err(self.scope.file.error_at(stated.span.clone(), message).help(msg!("hint-spell-as-results")));
         }
-        stations.compact_sort_by(|a, b| (&a.constituency, &a.station).cmp(&(&b.constituency, &b.station)));
+        stations.sort_by(|a, b| (&a.constituency, &a.station).cmp(&(&b.constituency, &b.station)));
         if stated.annulment.repeat_date.is_some() {
             for station in &mut stations {
                 self.count_repeat_voting(station);
@@ -179,7 +178,7 @@ impl Annuller<'_> {
             let station = AnnulledStation::new(entry.station.clone(), entry.region.clone(), constituency);
             Some(AnnulledStation { voters: entry.on_list, ..station })
         });
-        let rejected = rejected_stations(self.index, &assembled.aside).into_iter().filter_map(|station| {
+        let rejected = rejected_stations(self.index, &assembled.rejected).into_iter().filter_map(|station| {
             let [only] = &self.contest.constituencies[..] else { return None };
             Some(AnnulledStation::new(station.clone(), None, only.id.clone()))
         });
@@ -202,7 +201,7 @@ impl Annuller<'_> {
 }
 
 fn not_annulled_error(inputs: &Inputs, entry: &StationEntry) -> Error {
-    let file = entry.origin().map_or(saylau_manifest::FILE, |origin| inputs.path(origin.usage));
+    let file = entry.origin().map_or(saylau_manifest::FILE, |origin| inputs.path(origin.source_file));
     let message = msg!("repeat-without-annulment", station = entry.count.station);
     Error::new(ErrorKind::Setting, file, message).help(msg!("hint-repeat-stations"))
 }
@@ -211,7 +210,7 @@ fn not_annulled_error(inputs: &Inputs, entry: &StationEntry) -> Error {
 fn move_corrections(contest: &Id, corrections: &mut Vec<Correction>, annulments: &mut [Annulment]) {
     for annulment in annulments.iter_mut().filter(|annulment| annulment.part.is_none() || !annulment.votes_again) {
         for station in &mut annulment.stations {
-            let repeat_date = annulment.repeat_date.filter(|_| station.repeated);
+            let repeat_date = if station.repeated { annulment.repeat_date } else { None };
             let is_annulled = |entry: &mut Correction| {
                 (&entry.contest, &entry.constituency, &entry.station)
                     == (contest, &station.constituency, &station.station)
@@ -234,9 +233,11 @@ pub(crate) fn drop_findings(
         let stations = annulments.iter().flat_map(|annulment| &annulment.stations);
         annulled.extend(stations.map(|entry| (Some(scope.contest_id(index)), Some(&entry.station))));
     }
-    let is_repeat = |usage: &usize| scope.settings.sources[inputs.usages[*usage].source].purpose == Purpose::Repeat;
+    let is_repeat = |source_file: &usize| {
+        scope.settings.sources[inputs.source_files[*source_file].source].purpose == Purpose::Repeat
+    };
     let repeat_files: BTreeSet<&str> =
-        (0..inputs.usages.len()).filter(is_repeat).map(|usage| inputs.path(usage)).collect();
+        (0..inputs.source_files.len()).filter(is_repeat).map(|source_file| inputs.path(source_file)).collect();
     findings.retain(|finding| {
         !annulled.contains(&(finding.contest.as_ref(), finding.station.as_ref()))
             || finding.place.as_ref().is_some_and(|place| repeat_files.contains(place.file.as_str()))

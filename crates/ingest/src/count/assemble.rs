@@ -19,20 +19,19 @@ use saylau_tally::count::{Account, Count, StationCount};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::secrecy::WeightedBallots;
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use super::findings::FindingExt;
 use super::inputs::Inputs;
 use super::rankings::{LatestVotes, RankingTotals};
-use super::readers::source_rows::{IdentifiedBy, NumberedBallot, Origin, Protocol, SetAsideRow, SourceRows, Tally};
+use super::readers::source_rows::{IdentifiedBy, NumberedBallot, Origin, Protocol, RejectedRow, SourceRows, Tally};
 use super::readers::versions::select_version;
 use super::scope::{Located, Scope};
 use super::unstated::station_figure;
 
 /// An input file paired with a `[[source]]` that reads it. Several sources may read the same file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Usage {
+pub(crate) struct SourceFile {
     /// Index into `Inputs::files`, which is sorted by path.
     pub file: usize,
     /// Index of the source in `election.toml`.
@@ -41,7 +40,7 @@ pub(crate) struct Usage {
 
 /// A polling station's count, with the location of its first row.
 pub(crate) struct StationEntry {
-    /// The first row's 1-based usage index, line and byte offset. This is much smaller than an `Option<Origin>`, which
+    /// The first row's 1-based source file index, line and byte offset. This is much smaller than an `Option<Origin>`, which
     /// matters because there may be a million entries.
     first_row: Option<(NonZeroUsize, u64, usize)>,
     /// The station's votes and ballot accounts.
@@ -51,11 +50,13 @@ pub(crate) struct StationEntry {
 impl StationEntry {
     /// Returns the reading rules of the station's source.
     pub(crate) fn flags(&self, scope: &Scope, inputs: &Inputs) -> SourceFlags {
-        self.origin().map_or_default(|origin| scope.settings.sources[inputs.usages[origin.usage].source].ballots.flags)
+        self.origin().map_or_default(|origin| {
+            scope.settings.sources[inputs.source_files[origin.source_file].source].ballots.flags
+        })
     }
 
-    pub(crate) fn from_protocol(Origin { usage, place }: Origin, count: StationCount) -> Self {
-        Self { first_row: Some((NonZeroUsize::MIN.saturating_add(usage), place.line, place.start)), count }
+    pub(crate) fn from_protocol(Origin { source_file, place }: Origin, count: StationCount) -> Self {
+        Self { first_row: Some((NonZeroUsize::MIN.saturating_add(source_file), place.line, place.start)), count }
     }
 
     /// Returns the file and line of the station's first row, for use in a finding.
@@ -65,8 +66,10 @@ impl StationEntry {
 
     /// Returns the location of the station's first row, or `None` if the station was counted from ballots.
     pub(crate) fn origin(&self) -> Option<Origin> {
-        self.first_row
-            .map(|(usage, line, start)| Origin { usage: usage.get() - 1, place: RowPlace { line, start, end: start } })
+        self.first_row.map(|(source_file, line, start)| Origin {
+            source_file: source_file.get() - 1,
+            place: RowPlace { line, start, end: start },
+        })
     }
 }
 
@@ -110,24 +113,27 @@ pub(crate) struct Assembled {
     pub rankings: RankingTotals,
     /// The number of ballots at the small stations whose figures are weights.
     pub weighted: WeightedBallots,
-    /// The number of rows counted, indexed by usage.
+    /// The number of rows counted, indexed by source file.
     pub rows_counted: Vec<u64>,
     /// The rows excluded from the count.
-    pub aside: Vec<SetAsideRow>,
+    pub rejected: Vec<RejectedRow>,
     /// The findings reported while reading and merging.
     pub findings: Vec<Finding>,
 }
 
 /// Merges the rows read from all files into one count per station, setting duplicates aside.
 pub(crate) fn assemble(scope: &Scope, inputs: &Inputs, readings: Vec<SourceRows>) -> Result<Assembled, Error> {
-    let assembled = Assembled { rows_counted: vec![0; inputs.usages.len()], ..Assembled::default() };
+    let assembled = Assembled { rows_counted: vec![0; inputs.source_files.len()], ..Assembled::default() };
     let mut state = Assembler { scope, inputs, assembled };
     let mut groups: BTreeMap<SourceGroup, Vec<SourceRows>> = BTreeMap::new();
     let latest = LatestVotes::new(scope, inputs, &readings);
     for mut reading in readings {
-        state.assembled.aside.append(&mut reading.aside);
+        state.assembled.rejected.append(&mut reading.rejected);
         state.assembled.findings.append(&mut reading.findings);
-        groups.entry(SourceGroup::new(scope, inputs.usages[reading.usage].source)).or_default().push(reading);
+        groups
+            .entry(SourceGroup::new(scope, inputs.source_files[reading.source_file].source))
+            .or_default()
+            .push(reading);
     }
     for (group, readings) in groups {
         state.assemble_group(group, readings, &latest)?;
@@ -150,7 +156,7 @@ impl Assembler<'_> {
         mut readings: Vec<SourceRows>,
         latest: &LatestVotes,
     ) -> Result<(), Error> {
-        readings.compact_sort_by_key(|reading| reading.usage);
+        readings.sort_by_key(|reading| reading.source_file);
         self.remove_duplicate_ballots(&mut readings)?;
         let mut protocols = Vec::with_capacity(readings.iter().map(|reading| reading.protocols.len()).sum());
         let mut tallies = Vec::new();
@@ -158,7 +164,7 @@ impl Assembler<'_> {
         for mut reading in readings {
             protocols.append(&mut reading.protocols);
             entries.append(&mut reading.stations);
-            self.assembled.rows_counted[reading.usage] +=
+            self.assembled.rows_counted[reading.source_file] +=
                 reading.rows_counted.unwrap_or_else(|| reading.tallies.iter().map(ballots).sum());
             tallies.append(&mut reading.tallies);
         }
@@ -197,7 +203,7 @@ impl Assembler<'_> {
     fn can_combine(&self, protocols: &[StationEntry], ballots: &[StationEntry]) -> bool {
         let counted: BTreeSet<&Id> = ballots.iter().map(|entry| &entry.count.station).collect();
         let is_allowed = |origin: Origin| {
-            self.scope.settings.sources[self.inputs.usages[origin.usage].source].ballots.beside_ballots
+            self.scope.settings.sources[self.inputs.source_files[origin.source_file].source].ballots.beside_ballots
         };
         protocols.iter().all(|entry| entry.origin().is_some_and(is_allowed) && !counted.contains(&entry.count.station))
     }
@@ -224,7 +230,7 @@ impl Assembler<'_> {
         readings: &mut [SourceRows],
     ) -> Result<BTreeSet<Origin>, Error> {
         let mut removed = BTreeSet::new();
-        numbered.compact_sort_by(|(_, a), (_, b)| {
+        numbered.sort_by(|(_, a), (_, b)| {
             let by_order = || self.sort_key(a.origin).cmp(&self.sort_key(b.origin));
             (a.contest, &a.within, &a.number).cmp(&(b.contest, &b.within, &b.number)).then_with(by_order)
         });
@@ -246,7 +252,7 @@ impl Assembler<'_> {
                 }
                 let first = ballot.entered.first().ok_or_else(not_counted)?;
                 let station = tallies[first.0].located.station.clone();
-                let counted = readings.iter_mut().find(|reading| reading.usage == ballot.origin.usage);
+                let counted = readings.iter_mut().find(|reading| reading.source_file == ballot.origin.source_file);
                 if let Some(counted) = counted.and_then(|reading| reading.rows_counted.as_mut()) {
                     *counted -= u64::from(ballot.is_fully_counted);
                 }
@@ -272,7 +278,7 @@ impl Assembler<'_> {
     /// Returns the sort key for a voter's rows. The rows of a form under the revised rules are ordered by line, even if
     /// several sources share the file.
     fn sort_key(&self, origin: Origin) -> (usize, Option<u64>, Origin) {
-        let Usage { file, source } = self.inputs.usages[origin.usage];
+        let SourceFile { file, source } = self.inputs.source_files[origin.source_file];
         let source = &self.scope.settings.sources[source];
         (
             file,
@@ -284,7 +290,7 @@ impl Assembler<'_> {
     /// Keeps one protocol per station, rejects the others and returns the stations by contest index. The version
     /// selected in `election.toml` is kept, or the first protocol if none is selected.
     fn deduplicate_protocols(&mut self, mut protocols: Vec<Protocol>) -> BTreeMap<usize, Vec<StationEntry>> {
-        protocols.compact_sort_by_key(|protocol| protocol.origin);
+        protocols.sort_by_key(|protocol| protocol.origin);
         let counted = self.counted_indices(&protocols);
         let mut count_by_contest: BTreeMap<usize, usize> = BTreeMap::new();
         for protocol in &protocols {
@@ -300,7 +306,7 @@ impl Assembler<'_> {
         for (_, protocol) in protocols.into_iter().enumerate().filter(|(index, _)| counted[*index] == Some(*index)) {
             let Located { contest, station, region, constituency, .. } = protocol.located;
             for origin in [protocol.origin].iter().chain(&protocol.extra_rows) {
-                self.assembled.rows_counted[origin.usage] += 1;
+                self.assembled.rows_counted[origin.source_file] += 1;
             }
             let count = Count::of_station(protocol.votes, protocol.accounts);
             let count = StationCount { station, region, constituency, count };
@@ -327,7 +333,8 @@ impl Assembler<'_> {
         for first in firsts {
             let mut group = vec![first];
             group.append(&mut duplicates.remove(&first).unwrap_or_default());
-            let source = &self.scope.settings.sources[self.inputs.usages[protocols[first].origin.usage].source];
+            let source =
+                &self.scope.settings.sources[self.inputs.source_files[protocols[first].origin.source_file].source];
             let choose = source.versions.as_ref().map(|versions| &versions.choose);
             let versions: Vec<_> = group.iter().map(|index| protocols[*index].version.as_ref()).collect();
             let chosen = select_version(&versions, choose).map(|chosen| group[chosen]);
@@ -379,7 +386,7 @@ impl Assembler<'_> {
         // Tallies within a contest are usually sorted already. Both sorts are stable, so a station's first tally stays
         // first.
         tallies.sort_by_cached_key(|tally| tally.located.contest);
-        tallies.compact_sort_by(|a, b| key(a).cmp(&key(b)));
+        tallies.sort_by(|a, b| key(a).cmp(&key(b)));
         let mut entries: BTreeMap<usize, Vec<StationEntry>> = BTreeMap::new();
         let mut tallies = tallies.into_iter().peekable();
         while let Some(mut sum) = tallies.next() {
@@ -434,12 +441,12 @@ impl Assembler<'_> {
     /// Excludes the non-empty `rows` from the count and reports a single finding at the first row.
     fn reject(&mut self, rows: &[Origin], contest: usize, station: &Id, reason: &Reason) {
         self.assembled.findings.push(station_finding(self.scope, self.inputs, rows[0], (contest, station), reason));
-        self.assembled.aside.extend(set_aside(rows, (contest, station), reason.code));
+        self.assembled.rejected.extend(set_aside(rows, (contest, station), reason.code));
     }
 
     /// Formats a row's location as `path:line`.
     fn format_location(&self, origin: Origin) -> String {
-        format!("{}:{}", self.inputs.path(origin.usage), origin.place.line)
+        format!("{}:{}", self.inputs.path(origin.source_file), origin.place.line)
     }
 }
 
@@ -471,8 +478,8 @@ pub(crate) fn set_aside(
     rows: &[Origin],
     (contest, station): (usize, &Id),
     code: Code,
-) -> impl Iterator<Item = SetAsideRow> {
-    rows.iter().map(move |&origin| SetAsideRow {
+) -> impl Iterator<Item = RejectedRow> {
+    rows.iter().map(move |&origin| RejectedRow {
         origin,
         code,
         about: (Some(contest), Some(station.clone())),
@@ -482,7 +489,7 @@ pub(crate) fn set_aside(
 
 /// Returns the file and line of a row, for use in a finding.
 pub(crate) fn place(inputs: &Inputs, origin: Origin) -> Place {
-    Place { file: inputs.path(origin.usage).to_owned(), line: origin.place.line, column: None }
+    Place { file: inputs.path(origin.source_file).to_owned(), line: origin.place.line, column: None }
 }
 
 /// Returns the number of ballots in a tally.

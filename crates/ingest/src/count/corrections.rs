@@ -14,6 +14,7 @@ use saylau_tally::correction::{Corrected, Correction};
 use saylau_tally::count::Account;
 use saylau_tally::election::BallotOption;
 use saylau_tally::finding::Finding;
+use saylau_tally::iter::single;
 use saylau_tally::text::{Id, Language, is_control, unescape_cell};
 
 use super::assemble::{Assembled, SourceGroup, StationEntry};
@@ -154,12 +155,12 @@ fn apply_row(
     let cell = cell.map(|index| unreadable.remove(index));
     let written = cell.is_some().then(|| old.clone());
     let old = if cell.is_some() { current } else { parse_figure(6, old, &figure)? };
-    let other_cells = current.filter(|_| cell.is_some_and(|cell| !cell.repeats)).unwrap_or(0);
+    let other_cells = if cell.is_some_and(|cell| !cell.repeats) { current.unwrap_or(0) } else { 0 };
     let new = parse_figure(7, new, &figure)?.map(|new| new.saturating_add(other_cells));
     // If the number of invalid ballots is assumed rather than reported, `old` may be either the assumed figure or
     // empty.
     let is_invalid = figure == Corrected::Account(Account::Invalid);
-    let assumed = unstated::assumed_invalid(scope, contest_index, &entry.count.count).filter(|_| is_invalid);
+    let assumed = if is_invalid { unstated::assumed_invalid(scope, contest_index, &entry.count.count) } else { None };
     if old != current && (assumed.is_none() || old != assumed) {
         let describe =
             |figure: Option<u64>| figure.map_or_else(|| msg!("noun-not-reported"), |figure| figure.to_message());
@@ -180,7 +181,7 @@ fn apply_row(
         station: entry.count.station.clone(),
         figure,
         // Confirming the assumed figure only changes it from unreported to reported.
-        old: assumed.filter(|_| assumed != new).or(current),
+        old: assumed.filter(|assumed| Some(*assumed) != new).or(current),
         unreadable: written,
         new,
     };
@@ -209,7 +210,10 @@ fn corrected_station<'a>(
     let first = match find_station(counted, station, constituency) {
         Ok(first) => first,
         Err(error) => {
-            let again = again.filter(|_| !station.is_empty()).ok_or(error)?;
+            let again = match again {
+                Some(again) if !station.is_empty() => again,
+                _ => return Err(error),
+            };
             let region = again.count.region.clone();
             return Ok((again, region));
         }
@@ -217,7 +221,7 @@ fn corrected_station<'a>(
     let region = first.count.region.clone();
     let annulment = scope.annulment_of(contest, &first.count.station, region.as_ref(), &first.count.constituency);
     let is_later = annulment.and_then(|annulment| annulment.repeat_date).is_some_and(|day| date >= day);
-    Ok((again.filter(|_| is_later).unwrap_or(first), region))
+    Ok((if is_later { again.unwrap_or(first) } else { first }, region))
 }
 
 /// Builds the error for an unknown name, suggesting the closest `known` name.
@@ -294,9 +298,9 @@ fn parse_figure_name(name: &str, options: &[BallotOption]) -> Result<Corrected, 
 
 /// Returns the option with the given name in any language, if there is exactly one.
 fn find_option_by_name(name: &str, options: &[BallotOption]) -> Option<Id> {
-    let mut matches =
+    let matches =
         options.iter().filter(|option| Language::ALL.iter().any(|language| option.name.get(*language) == name));
-    matches.next().filter(|_| matches.next().is_none()).map(|option| option.id.clone())
+    single(matches).map(|option| option.id.clone())
 }
 
 fn parse_figure(column: usize, cell: &str, figure: &Corrected) -> Result<Option<u64>, InvalidCorrection> {

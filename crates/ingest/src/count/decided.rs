@@ -26,7 +26,7 @@ impl Loaded {
     /// Custom rules do not depend on an edition, so they fall back to the first edition.
     pub fn edition(&self) -> Option<&'static Edition> {
         let is_custom = self.election.contests.iter().all(|contest| matches!(contest.kind, ContestKind::Custom(_)));
-        self.election.edition_in(None).or(Edition::all().first().filter(|_| is_custom))
+        self.election.edition_in(None).or(if is_custom { Edition::all().first() } else { None })
     }
 }
 

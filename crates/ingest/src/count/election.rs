@@ -7,7 +7,6 @@ use saylau_tally::annulment::Annulment;
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Constituency, Election, Region};
 use saylau_tally::finding::{Code, Finding, Severity};
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Text};
 
 use super::findings::completeness;
@@ -36,7 +35,7 @@ pub(crate) fn found_constituencies(scope: &Scope, contest: usize, count: &Contes
     let settings = &scope.settings.contests[contest];
     let mut found: BTreeSet<&Id> = count.stations.iter().map(|station| &station.constituency).collect();
     // In a second round only some constituencies vote again; the register contains all of them.
-    let register = scope.register.filter(|_| !settings.second_round);
+    let register = if settings.second_round { None } else { scope.register };
     let registered = register.into_iter().flat_map(|register| &register.stations);
     found.extend(registered.filter_map(|station| station.constituencies[contest].as_ref()));
     sort_naturally(found)
@@ -61,7 +60,7 @@ pub(crate) fn common_region(count: &ContestCount, constituency: &Id) -> Option<I
 
 pub(crate) fn sort_naturally(ids: BTreeSet<&Id>) -> Vec<Id> {
     let mut ids: Vec<Id> = ids.into_iter().cloned().collect();
-    ids.compact_sort_by(|a, b| saylau_sources::natural::natural(a.as_str(), b.as_str()));
+    ids.sort_by(|a, b| saylau_sources::natural::natural(a.as_str(), b.as_str()));
     ids
 }
 

@@ -134,7 +134,10 @@ impl Files {
         if counted.iter().all(|(.., reading)| reading.numbered.len() as u64 <= SMALL_FILE_BYTES / 16) {
             *lock(&self.ballots) = Some((
                 settings,
-                counted.iter().map(|(usage, file, reading)| (*usage, file.clone(), reading.clone_ballots())).collect(),
+                counted
+                    .iter()
+                    .map(|(source_file, file, reading)| (*source_file, file.clone(), reading.clone_ballots()))
+                    .collect(),
             ));
         }
         Ok(counted)

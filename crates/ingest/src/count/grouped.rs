@@ -119,7 +119,7 @@ impl Grouped {
 /// Returns `true` if two of these files could be duplicates, judging by their lengths alone.
 fn may_have_duplicates(files: &[BallotFile]) -> bool {
     let mut lengths = BTreeSet::new();
-    let length = |file: &BallotFile| file.path.length().filter(|_| file.head.read_as.is_none());
+    let length = |file: &BallotFile| if file.head.read_as.is_none() { file.path.length() } else { None };
     files.len() > 1 && !files.iter().all(|file| length(file).is_some_and(|length| lengths.insert(length)))
 }
 

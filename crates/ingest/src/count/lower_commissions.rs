@@ -24,7 +24,7 @@ pub struct Signed<'f> {
     /// The results of named commissions, keyed by the index of the source that reads each.
     pub parts: BTreeMap<usize, Part<'f>>,
     /// Their corrections and acceptances.
-    pub acts: Parts,
+    pub carried: Parts,
     /// The records that were read.
     pub sources: Vec<Source>,
     /// The results that were rejected or are missing, and what the higher commission must review.

@@ -58,7 +58,7 @@ use self::options::Options;
 use self::readers::mapping::Mappings;
 use self::scope::Scope;
 use self::stations::{Evidence, Stations, annul_and_fill_in, take_counts};
-use self::totals::Described;
+use self::totals::Totals;
 
 /// Reads an election folder into counts and findings.
 ///
@@ -164,33 +164,33 @@ fn count_by(
     toml: &Bytes,
     file: &ElectionFile,
     mut settings: Settings,
-    read: Option<Described>,
+    read: Option<Totals>,
     input: Input,
 ) -> Result<Loaded, Error> {
     let Input { folder, options, .. } = input;
-    let Signed { parts, mut acts, mut sources, findings } = (options.open_signed)(folder, file, &mut settings)?;
+    let Signed { parts, mut carried, mut sources, findings } = (options.open_signed)(folder, file, &mut settings)?;
     sources.push(source(toml, 0, 0));
     let mut evidence = Evidence { findings, sources, mappings: Mappings::default() };
     let registered = load_register(input, file, &settings, &mut evidence)?;
 
     let inputs = Inputs::new(folder, file, &settings, options)?;
-    let described = read.map_or_else(|| totals::read(input, file, &settings, &inputs), Ok)?;
-    totals::fill_in_options(&mut settings, file, &inputs, &described)?;
+    let totals = read.map_or_else(|| totals::read(input, file, &settings, &inputs), Ok)?;
+    totals::fill_in_options(&mut settings, file, &inputs, &totals)?;
     let mut scope = Scope::new(&settings, file, registered.as_ref());
     scope.parts = parts;
     let Stations { mut assembled, mut files, columns, rows, selected, ranked, unused, mut corrections, station_rows } =
-        stations::read(&scope, &inputs, input, described, &mut evidence)?;
+        stations::read(&scope, &inputs, input, totals, &mut evidence)?;
     let Evidence { mut findings, mut sources, mappings } = evidence;
     let (annulled, filled) = annul_and_fill_in(&scope, &inputs, &mut assembled, &mut corrections, &mut findings)?;
     let previous = read_previous(folder, file, &settings, &mut sources)?;
     let completes = read_completed(folder, file, &mut sources)?;
 
     findings.extend(duplicates::check(&scope, &inputs, &assembled));
-    acts.figures = part_stations::summary(&scope, &inputs, &assembled).unwrap_or_default();
-    sources.extend(inputs.sources(&files, &rows, &selected, &assembled.rows_counted, &assembled.aside));
+    carried.figures = part_stations::summary(&scope, &inputs, &assembled).unwrap_or_default();
+    sources.extend(inputs.sources(&files, &rows, &selected, &assembled.rows_counted, &assembled.rejected));
     add_originals(folder, file, &mut sources)?;
-    inputs.reload_for_quoting(&scope, folder, &mut files, &assembled.aside)?;
-    let set_aside = inputs.set_aside(&scope, &files, &assembled.aside);
+    inputs.reload_for_quoting(&scope, folder, &mut files, &assembled.rejected)?;
+    let set_aside = inputs.set_aside(&scope, &files, &assembled.rejected);
 
     let counts = take_counts(&scope, &mut assembled);
     let first_counts = annulments::first_counts(&scope, &counts, &annulled);
@@ -208,7 +208,7 @@ fn count_by(
         election: &election,
         counts: &counts,
         first_counts: &first_counts,
-        aside: &assembled.aside,
+        rejected: &assembled.rejected,
         filled: &filled,
     };
     figures.check(&scope, &ballot_files, &mut findings)?;
@@ -232,7 +232,7 @@ fn count_by(
         rankings,
         expected,
         lists,
-        parts: acts,
+        parts: carried,
         earlier: earlier_results(file, replaces.as_ref()),
         findings,
         set_aside,

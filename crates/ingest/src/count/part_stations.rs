@@ -13,7 +13,7 @@ use super::assemble::{Assembled, SourceGroup, place};
 use super::findings::FindingExt;
 use super::inputs::Inputs;
 use super::lower_commissions::finding;
-use super::readers::source_rows::{SetAsideRow, SourceRows};
+use super::readers::source_rows::{RejectedRow, SourceRows};
 use super::scope::{Located, Scope};
 
 /// Returns the components of a station's name in reverse order, without leading zeros. One commission may write `12`
@@ -25,8 +25,8 @@ fn name_components(station: &Id) -> impl Iterator<Item = &str> {
 /// Rejects stations that also appear in an earlier commission's result.
 pub(crate) fn reject_shared_stations(scope: &Scope, inputs: &Inputs, readings: &mut [SourceRows]) {
     let mut seen: FxHashMap<(usize, String), Vec<(Id, &Id)>> = FxHashMap::default();
-    for SourceRows { usage, protocols, aside, findings, .. } in readings {
-        let Some(part) = scope.parts.get(&inputs.usages[*usage].source) else { continue };
+    for SourceRows { source_file, protocols, rejected, findings, .. } in readings {
+        let Some(part) = scope.parts.get(&inputs.source_files[*source_file].source) else { continue };
         let part_id = &part.commission.part;
         protocols.retain(|protocol| {
             let (Located { contest, station, .. }, origin) = (&protocol.located, protocol.origin);
@@ -45,7 +45,7 @@ pub(crate) fn reject_shared_stations(scope: &Scope, inputs: &Inputs, readings: &
                 .for_station(station);
             findings.push(shared.with_text("other", other));
             let about = (Some(*contest), Some(station.clone()));
-            aside.push(SetAsideRow { origin, code: Code::StationRepeated, about, row: None });
+            rejected.push(RejectedRow { origin, code: Code::StationRepeated, about, row: None });
             false
         });
     }
@@ -57,7 +57,7 @@ pub(crate) fn summary(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> 
     let mut sums = BTreeMap::new();
     for ((_, contest), stations) in assembled.stations.iter().filter(|((group, _), _)| *group == SourceGroup::Count) {
         for entry in stations {
-            let (source, _) = scope.parts.get_key_value(&inputs.usages[entry.origin()?.usage].source)?;
+            let (source, _) = scope.parts.get_key_value(&inputs.source_files[entry.origin()?.source_file].source)?;
             let (constituency, count) = (&entry.count.constituency, &entry.count.count);
             sums.entry((*contest, source, constituency))
                 .or_insert_with(|| Count::empty(count.votes.len()))

@@ -47,7 +47,10 @@ impl RankingTotals {
     pub(crate) fn finish(self, scope: &Scope, ranked: &BTreeSet<usize>) -> Rankings {
         let mut all = Rankings::new();
         for ((contest, constituency), sum) in self.0 {
-            let Some(mut sum) = sum.filter(|_| ranked.contains(&contest)) else { continue };
+            if !ranked.contains(&contest) {
+                continue;
+            }
+            let Some(mut sum) = sum else { continue };
             sum.retain(|_, ballots| *ballots > 0);
             if sum.is_empty() {
                 continue;
@@ -70,8 +73,10 @@ pub(crate) struct LatestVotes(BTreeMap<(usize, Id, Id), (SourceGroup, bool)>);
 
 impl LatestVotes {
     pub(crate) fn new(scope: &Scope, inputs: &Inputs, readings: &[SourceRows]) -> Self {
-        let mut by_source: Vec<_> =
-            readings.iter().map(|reading| (inputs.usages[reading.usage].source, &reading.tallies)).collect();
+        let mut by_source: Vec<_> = readings
+            .iter()
+            .map(|reading| (inputs.source_files[reading.source_file].source, &reading.tallies))
+            .collect();
         by_source.sort_by_key(|(source, _)| *source);
         let mut latest = BTreeMap::new();
         for (source, tallies) in by_source {

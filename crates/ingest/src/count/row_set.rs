@@ -1,6 +1,5 @@
 //! A set of row indices, stored as ranges because neighbouring rows usually belong together.
 
-use saylau_tally::sort::CompactSort;
 use std::ops::Range;
 
 /// An ordered set of row indices.
@@ -15,7 +14,7 @@ impl RowSet {
     /// Returns the rows that are in any of `sets`.
     pub(crate) fn union<'s>(sets: impl IntoIterator<Item = &'s Self>) -> Self {
         let mut ranges: Vec<Range<usize>> = sets.into_iter().flat_map(|set| set.ranges.iter().cloned()).collect();
-        ranges.compact_sort_by_key(|range| range.start);
+        ranges.sort_by_key(|range| range.start);
         let mut union = Self::default();
         for Range { start, end } in ranges {
             union.push_range(start.max(union.ranges.last().map_or(0, |last| last.end))..end);

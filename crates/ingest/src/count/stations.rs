@@ -24,7 +24,7 @@ use super::readers::selection::{self, Selected};
 use super::readers::source_rows::SourceRows;
 use super::readers::unused;
 use super::scope::Scope;
-use super::totals::Described;
+use super::totals::Totals;
 use super::{Input, annulments, corrections, source, unstated};
 
 /// What a count records about its input, besides the figures.
@@ -55,13 +55,14 @@ pub(super) fn read<'a>(
     scope: &Scope,
     inputs: &'a Inputs,
     input: Input,
-    described: Described,
+    totals: Totals,
     evidence: &mut Evidence,
 ) -> Result<Stations<'a>, Error> {
     let Evidence { findings, sources, mappings } = evidence;
-    let (files, mut readings) = inputs.read(scope, input, described)?;
-    let station_rows =
-        readings.iter_mut().map(|reading| (inputs.file(reading.usage), std::mem::take(&mut reading.station_rows)));
+    let (files, mut readings) = inputs.read(scope, input, totals)?;
+    let station_rows = readings
+        .iter_mut()
+        .map(|reading| (inputs.file(reading.source_file), std::mem::take(&mut reading.station_rows)));
     let station_rows = station_rows
         .filter(|(_, rows)| !rows.is_empty())
         .map(|(file, rows)| (file.path.clone(), file.opening.sheet.clone(), rows))
@@ -70,8 +71,9 @@ pub(super) fn read<'a>(
     let rows: Vec<RowCounts> = readings.iter().map(|reading| row_counts(reading, mappings)).collect();
     let columns = readings.iter().map(|reading| reading.mapping.clone()).collect();
     let ranked = ranked_contests(scope, inputs, &readings);
-    findings
-        .extend(readings.iter().filter_map(|reading| skipped::finding(inputs.path(reading.usage), &reading.skipped)));
+    findings.extend(
+        readings.iter().filter_map(|reading| skipped::finding(inputs.path(reading.source_file), &reading.skipped)),
+    );
     let unused = unused::merge_across_files(scope, inputs, &readings);
     findings.extend(selection::findings(inputs, &readings));
     let selected = readings.iter_mut().map(|reading| reading.selected.take()).collect();
@@ -125,8 +127,9 @@ pub(crate) fn row_counts(reading: &SourceRows, mappings: &mut Mappings) -> RowCo
 
 /// Returns the indices of the contests whose counted sources contain ranked ballots.
 pub(crate) fn ranked_contests(scope: &Scope, inputs: &Inputs, readings: &[SourceRows]) -> BTreeSet<usize> {
-    let counted =
-        |reading: &&SourceRows| scope.settings.sources[inputs.usages[reading.usage].source].purpose != Purpose::Check;
+    let counted = |reading: &&SourceRows| {
+        scope.settings.sources[inputs.source_files[reading.source_file].source].purpose != Purpose::Check
+    };
     readings.iter().filter(counted).flat_map(|reading| reading.ranked.iter().copied()).collect()
 }
 
@@ -135,7 +138,7 @@ pub(crate) fn ranked_contests(scope: &Scope, inputs: &Inputs, readings: &[Source
 pub(crate) fn require_votes_each(scope: &Scope, inputs: &Inputs, readings: &[SourceRows]) -> Result<(), Error> {
     // Cast vote records state the number of votes themselves.
     let is_not_cvr = |reading: &&SourceRows| {
-        !matches!(scope.settings.sources[inputs.usages[reading.usage].source].layout, Layout::Cvr { .. })
+        !matches!(scope.settings.sources[inputs.source_files[reading.source_file].source].layout, Layout::Cvr { .. })
     };
     let tallies = readings.iter().filter(is_not_cvr).flat_map(|reading| &reading.tallies);
     let contests = tallies.filter(|tally| tally.overvoted > 0).map(|tally| tally.located.contest);
@@ -162,19 +165,19 @@ pub(crate) fn apply_corrections(
 
 /// Checks the invariant that every row read was either counted or set aside, exactly once.
 pub(crate) fn check_row_accounting(inputs: &Inputs, rows: &[RowCounts], assembled: &Assembled) -> Result<(), Error> {
-    let mut aside = vec![BTreeMap::new(); inputs.usages.len()];
-    for row in &assembled.aside {
-        let by_contest: &mut BTreeMap<_, u64> = aside[row.origin.usage].entry(row.origin.place).or_default();
+    let mut rejected = vec![BTreeMap::new(); inputs.source_files.len()];
+    for row in &assembled.rejected {
+        let by_contest: &mut BTreeMap<_, u64> = rejected[row.origin.source_file].entry(row.origin.place).or_default();
         *by_contest.entry(row.about.0).or_default() += 1;
     }
-    for (usage, aside) in aside.into_iter().enumerate() {
+    for (source_file, rejected) in rejected.into_iter().enumerate() {
         // A row may be set aside in several contests, and a lone carriage return starts a new row on the same line.
-        let aside: u64 = aside.values().filter_map(|by_contest| by_contest.values().max()).sum();
-        let (read, counted) = (rows[usage].read, assembled.rows_counted[usage]);
-        if read != counted + aside {
-            let path = inputs.path(usage);
+        let rejected: u64 = rejected.values().filter_map(|by_contest| by_contest.values().max()).sum();
+        let (read, counted) = (rows[source_file].read, assembled.rows_counted[source_file]);
+        if read != counted + rejected {
+            let path = inputs.path(source_file);
             return Err(Error::internal(format!(
-                "{path}: {read} rows read, but {counted} counted and {aside} set aside"
+                "{path}: {read} rows read, but {counted} counted and {rejected} set aside"
             )));
         }
     }
@@ -201,8 +204,11 @@ pub(crate) fn protocol_contradictions(
                 let message = msg!("station-sum-failed", station = entry.count.station, error);
                 Error::new(ErrorKind::Overflow, "", message)
             })?;
-            let excess =
-                impossible::excess_votes(count, votes_each).filter(|_| entry.flags(scope, inputs).checks_excess_votes);
+            let excess = if entry.flags(scope, inputs).checks_excess_votes {
+                impossible::excess_votes(count, votes_each)
+            } else {
+                None
+            };
             for mut finding in contradictions.into_iter().chain(excess) {
                 if *group != SourceGroup::Count {
                     finding = as_check_finding(&finding);

@@ -42,7 +42,10 @@ pub(crate) fn fill_in_present(scope: &Scope, assembled: &mut Assembled) -> Resul
 /// Applies from revision 2. Returns a note for each contest in which this increases a reported figure.
 pub(crate) fn add_blank_to_invalid(scope: &Scope, assembled: &mut Assembled) -> Vec<Finding> {
     let mut notes = Vec::new();
-    let stations = assembled.stations.iter_mut().filter(|_| scope.file.extra().flags.adds_blank_to_invalid);
+    if !scope.file.extra().flags.adds_blank_to_invalid {
+        return Vec::new();
+    }
+    let stations = assembled.stations.iter_mut();
     for ((group, contest), entries) in stations {
         let (contest, mut raised) = (&scope.settings.election.contests[*contest], 0_u64);
         for count in entries.iter_mut().map(|entry| &mut entry.count.count) {
@@ -109,7 +112,7 @@ pub(crate) fn fill_in_invalid(scope: &Scope, assembled: &mut Assembled, correcti
 pub fn ballots_cast(count: &Count, votes_each: u64) -> u64 {
     count.account(Account::InBoxes).unwrap_or_else(|| {
         let line = |account| count.account(account).unwrap_or(0);
-        let valid = count.account(Account::Valid).filter(|_| votes_each > 1);
+        let valid = if votes_each > 1 { count.account(Account::Valid) } else { None };
         let valid = valid.unwrap_or_else(|| count.votes_cast().unwrap_or(u64::MAX).div_ceil(votes_each));
         valid.saturating_add(line(Account::Invalid)).saturating_add(line(Account::NotCounted))
     })

@@ -1,7 +1,6 @@
 //! Whether two names may be spellings of one.
 
 use saylau_sources::nearest::distance;
-use saylau_tally::sort::CompactSort;
 
 use super::words::normalise;
 
@@ -48,7 +47,7 @@ impl Spelling {
     fn is_short_for(&self, longer: &Self) -> bool {
         let mut rest: Vec<&String> = longer.words.iter().collect();
         let mut words: Vec<&String> = self.words.iter().collect();
-        words.compact_sort_by_key(|word| std::cmp::Reverse(word.len()));
+        words.sort_by_key(|word| std::cmp::Reverse(word.len()));
         let has_word = words.first().is_some_and(|word| word.len() > 2 && !word.contains(char::is_numeric));
         has_word
             && words.iter().all(|word| {

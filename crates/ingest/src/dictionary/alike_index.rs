@@ -21,8 +21,10 @@ const NAME_PREFIX: usize = 64;
 pub(crate) fn possible_pairs(names: &[Spelling]) -> impl Iterator<Item = (usize, usize)> {
     let is_indexed = names.len() > MAX_UNINDEXED;
     let mut frequency: FxHashMap<u64, usize> = FxHashMap::default();
-    for key in names.iter().filter(|_| is_indexed).flat_map(beginnings) {
-        *frequency.entry(key).or_default() += 1;
+    if is_indexed {
+        for key in names.iter().flat_map(beginnings) {
+            *frequency.entry(key).or_default() += 1;
+        }
     }
     let (mut offered, mut sought) = (Postings::default(), Postings::default());
     names.iter().enumerate().flat_map(move |(index, name)| {
@@ -95,8 +97,10 @@ fn add_deletions(keys: &mut Vec<u64>, context: u64, letters: &[char], start: usi
     if !letters.iter().any(|letter| letter.is_numeric()) {
         keys.push(hash((context, letters)));
     }
-    for at in (start..letters.len()).filter(|_| most > 0) {
-        add_deletions(keys, context, &[&letters[..at], &letters[at + 1..]].concat(), at, most - 1);
+    if most > 0 {
+        for at in start..letters.len() {
+            add_deletions(keys, context, &[&letters[..at], &letters[at + 1..]].concat(), at, most - 1);
+        }
     }
 }
 
@@ -121,7 +125,9 @@ mod tests {
                     1 => letters[at] = letter,
                     2 if at > 0 => letters.swap(at - 1, at),
                     3 => letters.truncate(at + 2),
-                    _ => drop(letters.remove(at)),
+                    _ => {
+                        letters.remove(at);
+                    }
                 }
             }
             Spelling::new(&String::from_iter(letters))

@@ -53,7 +53,9 @@ impl Dictionary {
             let has_terms = Account::from_name(meaning).is_some() || ["filler", "joint"].contains(&meaning);
             if sign == "= " {
                 for text in list.split(", ").map(normalise).filter(|text| !text.is_empty()) {
-                    dictionary.terms.extend(text.split(' ').filter(|_| has_terms).map(str::to_owned));
+                    if has_terms {
+                        dictionary.terms.extend(text.split(' ').map(str::to_owned));
+                    }
                     dictionary.texts.entry(text).or_default().push(meaning);
                 }
             } else {
@@ -260,12 +262,16 @@ pub(crate) fn is_personal_name(name: &str) -> bool {
 pub fn option_role(name: &str) -> OptionRole {
     // `Yes, I agree` is an answer too.
     let answer = name.split([',', '(']).next().unwrap_or(name);
-    match () {
-        () if has(name, "against-all") => OptionRole::AgainstAll,
-        () if is(name, "write-in") => OptionRole::WriteIn,
-        () if is(answer, "yes") => OptionRole::Yes,
-        () if is(answer, "no") => OptionRole::No,
-        () => OptionRole::Contender,
+    if has(name, "against-all") {
+        OptionRole::AgainstAll
+    } else if is(name, "write-in") {
+        OptionRole::WriteIn
+    } else if is(answer, "yes") {
+        OptionRole::Yes
+    } else if is(answer, "no") {
+        OptionRole::No
+    } else {
+        OptionRole::Contender
     }
 }
 

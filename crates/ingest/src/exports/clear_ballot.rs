@@ -55,7 +55,7 @@ fn parse_choice_header(header: &str) -> Option<(Contest, String, u64)> {
         name => name.join(":"),
     };
     // In a ranked contest this number is the seats, not the votes per voter.
-    let votes_each = votes(parts[at]).filter(|_| rank.is_none());
+    let votes_each = if rank.is_none() { votes(parts[at]) } else { None };
     let contest = Contest { votes_each, ..Contest::named(&title) };
     Some((contest, folded(&name), rank.unwrap_or(1)))
 }

@@ -12,10 +12,9 @@ use saylau_sources::form::Form;
 use saylau_sources::natural::natural;
 use saylau_sources::opening::OpenSettings;
 use saylau_sources::sheet::Sheet;
-use saylau_tally::sort::CompactSort;
 
 /// A summary of an export's contents.
-pub(crate) struct Described {
+pub(crate) struct Contents {
     /// The voting system that wrote the export.
     pub system: System,
     /// The contests and their choices.
@@ -53,7 +52,7 @@ const NUMBER_HEADER: &str = "№";
 
 /// An export's summary together with its vote sums and warnings.
 pub(crate) struct Survey {
-    pub described: Described,
+    pub contents: Contents,
     pub sums: Sums,
     /// The (contest, choice) names for each entry of [`Sums::choices`]. The choice is empty for "no vote".
     pub names: Vec<(String, String)>,
@@ -104,7 +103,7 @@ pub(crate) fn survey(
     };
     let names = sums.choices.iter().map(names).collect();
     let contests = on_ballots.map(|(_, contest)| summarise_contest(system, contest, label(contest))).collect();
-    Ok(Some(Survey { described: Described { system, contests, members, read }, sums, names, doubts }))
+    Ok(Some(Survey { contents: Contents { system, contests, members, read }, sums, names, doubts }))
 }
 
 /// Builds the summary of a contest under the given name.
@@ -118,14 +117,14 @@ fn summarise_contest(system: System, contest: &Contest, name: String) -> FileCon
     }
     if matches!(system, System::Ess | System::Hart | System::List) {
         // These formats have no candidate list, and the order of first appearance is arbitrary.
-        choices.compact_sort_by(|a, b| natural(a, b));
+        choices.sort_by(|a, b| natural(a, b));
     }
     if contest.choices.iter().any(|choice| choice.write_in) {
         choices.push(WRITE_IN.to_owned());
     }
     FileContest {
         name,
-        votes_each: contest.votes_each.or(contest.votes_found).filter(|_| !contest.ranked).unwrap_or(1),
+        votes_each: if contest.ranked { 1 } else { contest.votes_each.or(contest.votes_found).unwrap_or(1) },
         votes_found: contest.votes_each.is_none() && contest.votes_found.is_some(),
         ranked: contest.ranked,
         seats: contest.seats,

@@ -86,8 +86,11 @@ pub(crate) fn layout_from_rows(titles: &[String], choices: Option<&Vec<String>>,
             title = own;
         }
         let ranked = number_after(&title, "number of ranks=") > Some(1);
-        let (name, rank) = split_rank(&choice).filter(|_| ranked).unwrap_or((&choice, 1));
-        let votes_each = votes_each(&title).filter(|_| !ranked);
+        let (name, rank) = match split_rank(&choice) {
+            Some(split) if ranked => split,
+            _ => (choice.as_ref(), 1),
+        };
+        let votes_each = if ranked { None } else { votes_each(&title) };
         let contest = Contest { name: strip_parameters(&title).to_owned(), votes_each, ..Contest::named(&title) };
         columns.add_column(column, contest, name, Some(rank));
     }

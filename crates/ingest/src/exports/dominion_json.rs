@@ -174,7 +174,7 @@ impl Manifests {
             contests.push(Contest {
                 name: folded(&entry.description),
                 id: entry.id.to_string(),
-                votes_each: entry.vote_for.filter(|_| !ranked),
+                votes_each: if ranked { None } else { entry.vote_for },
                 ranked,
                 ..Contest::default()
             });
@@ -206,7 +206,7 @@ impl Manifests {
     /// The index of a marked contest; `None` if the manifest does not define it or the voter is not eligible in it.
     fn contest_index(&self, marked: &MarkedContest) -> Option<usize> {
         let is_ineligible = marked.outstack_condition_ids.iter().any(|id| self.conditions[0].contains(id));
-        self.contest_indices.get(&marked.id).copied().filter(|_| !is_ineligible)
+        if is_ineligible { None } else { self.contest_indices.get(&marked.id).copied() }
     }
 
     /// Whether a mark is at an overvoted rank. Versions without per-mark conditions use the contest's overvotes.
@@ -288,7 +288,7 @@ impl Manifests {
             if !mark.is_vote() && !counts_at_rank() {
                 // An ambiguous mark is too faint to be a mark at all, so it is not a voided one.
                 marks.voided |= !ranked && !mark.is_ambiguous;
-                let seen = mark.rank.zip(choice).filter(|_| ranked && !mark.is_ambiguous);
+                let seen = if ranked && !mark.is_ambiguous { mark.rank.zip(choice) } else { None };
                 marks.passed_over.extend(seen.map(|(rank, choice)| (rank, Some(choice))));
                 continue;
             }
@@ -296,7 +296,7 @@ impl Manifests {
                 let marks = Err(Reason::new(Code::ChoiceUnknown).text("choice", mark.candidate_id.to_string()));
                 return Some(Answer { contest, marks });
             };
-            marks.votes.push(Vote { choice, rank: mark.rank.filter(|_| ranked).unwrap_or(1), number: 1 });
+            marks.votes.push(Vote { choice, rank: if ranked { mark.rank.unwrap_or(1) } else { 1 }, number: 1 });
         }
         // In a ranked contest any rank may be overvoted, and the marks themselves show which.
         let overvoted = marked.overvotes > 0 && (!ranked || marks.votes.is_empty());

@@ -5,7 +5,6 @@
 //! choices are known only after all rows are read.
 
 use saylau_tally::finding::Code;
-use saylau_tally::sort::CompactSort;
 use std::collections::BTreeSet;
 
 use super::ballot::{Answer, Ballot, BallotSink, Choice, Contest, Marks, Verdict, Vote, folded};
@@ -113,10 +112,15 @@ fn split_rank(header: &str) -> Option<(String, u64)> {
     let ranks = |word: &str| ranks::is_rank_word(&bare(word));
     let (at, rank, length) = (0..words.len()).find_map(|at| {
         let (word, next) = (words[at], *words.get(at + 1)?);
-        if let Some(rank) = ordinal(word).filter(|_| ranks(next)) {
+        if let Some(rank) = ordinal(word)
+            && ranks(next)
+        {
             return Some((at, rank, 2));
         }
-        let rank = number(next).filter(|_| ranks(word))?;
+        if !ranks(word) {
+            return None;
+        }
+        let rank = number(next)?;
         let of = words.get(at + 2).is_some_and(|word| bare(word) == "of")
             && words.get(at + 3).is_some_and(|word| number(word).is_some());
         Some((at, rank, if of { 4 } else { 2 }))
@@ -287,7 +291,7 @@ impl NameColumns {
     pub(crate) fn set_vote_limits(&self, contest: &mut Contest) {
         let columns = self.columns.iter().filter(|column| column.is_confirmed).count();
         let columns = Some(columns as u64).filter(|columns| *columns > 1);
-        contest.votes_each = votes_in(&contest.name).or(columns).filter(|_| !contest.ranked);
+        contest.votes_each = if contest.ranked { None } else { votes_in(&contest.name).or(columns) };
         contest.votes_found = Some(self.most).filter(|most| *most > 1 && !contest.ranked);
     }
 
@@ -295,7 +299,7 @@ impl NameColumns {
     fn learn_names(&mut self, contest: &mut Contest, cells: BTreeSet<String>) {
         let mut cells: Vec<String> = cells.into_iter().filter(|cell| !cell.is_empty()).collect();
         // A cell with several names is longer than each of them.
-        cells.compact_sort_by_key(String::len);
+        cells.sort_by_key(String::len);
         for cell in cells {
             self.learn(contest, &cell);
         }

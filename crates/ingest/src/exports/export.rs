@@ -10,7 +10,6 @@ use saylau_sources::folder::ReadFile;
 use saylau_sources::input::InputPath;
 use saylau_sources::opening::{self, Members, OpenSettings, Opened, Stamp};
 use saylau_tally::finding::ReadAs;
-use saylau_tally::sort::CompactSort;
 
 use super::ballot::BallotSink;
 use super::position::TrackingReader;
@@ -60,7 +59,7 @@ pub(crate) fn sets_of(paths: &[InputPath]) -> Vec<Vec<usize>> {
         }
         let system = detect_system(&path.to_string_lossy(), &head);
         // NIST exports may have one folder per ballot, so they are not grouped by folder.
-        let folder = path.parent().filter(|_| system != Some(System::Nist));
+        let folder = if system == Some(System::Nist) { None } else { path.parent() };
         let set = system.map(|system| *begun.entry((folder, system)).or_insert(sets.len()));
         match set.and_then(|set| sets.get_mut(set)) {
             Some(set) => set.push(at),
@@ -76,7 +75,7 @@ pub(crate) fn sets_of(paths: &[InputPath]) -> Vec<Vec<usize>> {
             None => sets.push(vec![at]),
         }
     }
-    sets.compact_sort_by_key(|set| set[0]);
+    sets.sort_by_key(|set| set[0]);
     sets
 }
 

@@ -53,7 +53,7 @@ pub(crate) fn read(
         sink.begin(&sheet, &[])?;
         let own = OwnCells::new(form, &reader.header);
         let markers = form.not_ballots.iter().map(|marker| marker.column.0);
-        let weight = form.weight.map(|weight| weight.column.0).filter(|_| own.weight_column().is_none());
+        let weight = if own.weight_column().is_none() { form.weight.map(|weight| weight.column.0) } else { None };
         let (needed, rest) = (markers.chain(weight).collect::<Vec<_>>(), rest.with_own_cells(own));
         rest.read(&mut sheet, (cache.columns(), &needed), sink, |row: &Row, sink: &mut dyn BallotSink| {
             if !reader.kind(row).admit(row, sink) {
@@ -167,7 +167,9 @@ impl<'f> FormReader<'f> {
         let (header, below) =
             rows.get(form.skip_rows..).and_then(|rows| rows.split_at_checked(form.header_rows)).unwrap_or_default();
         let mut names = table::pad_header(header.first().cloned().unwrap_or_default(), below);
-        names.resize(names.len().max(below.first().filter(|_| header.is_empty()).map_or(0, Vec::len)), String::new());
+        if header.is_empty() {
+            names.resize(names.len().max(below.first().map_or(0, Vec::len)), String::new());
+        }
         let own = form.voter.iter().chain(form.weight.iter().map(|weight| &weight.column)).map(|column| column.0);
         let last = form.questions.iter().flat_map(Question::positions).chain(own).max().unwrap_or(0);
         // Without a header, the first ballot may have fewer names than the others.

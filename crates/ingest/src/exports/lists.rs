@@ -315,7 +315,7 @@ impl<'r> Sample<'r> {
     /// Whether the list is plain: apart from ballot numbers and places, it has only standard marks (`0`, `1`, `x`) or
     /// one name column with consistent capitalisation.
     fn is_plain(&self, marked: &[usize], named: &[usize]) -> bool {
-        let told = |column: usize| {
+        let is_known = |column: usize| {
             let name = &self.header[column];
             (marked.contains(&column) && !self.is_metadata(column)) || named.contains(&column) || is_origin_header(name)
         };
@@ -327,7 +327,7 @@ impl<'r> Sample<'r> {
             let folded: BTreeSet<String> = written.iter().map(|cell| cell.to_lowercase()).collect();
             written.len() == folded.len() && !written.iter().any(|cell| is_number(cell))
         };
-        (0..self.header.len()).all(told)
+        (0..self.header.len()).all(is_known)
             && marked.iter().all(usual)
             && named.iter().all(spelled)
             && (named.is_empty() || (named.len() == 1 && marked.is_empty()))

@@ -48,7 +48,10 @@ pub(crate) fn detect_layout(rows: &[Vec<String>]) -> Option<LongLayout> {
     if columns.number.is_some() {
         return columns.has_multi_row_ballots(rows).then_some(columns);
     }
-    let contest = called("bill").filter(|_| header.iter().any(|name| is_voter_header(name)))?;
+    if !header.iter().any(|name| is_voter_header(name)) {
+        return None;
+    }
+    let contest = called("bill")?;
     Some(LongLayout { contest: Some(contest), marked: None, rank: None, ..columns })
 }
 
@@ -106,10 +109,11 @@ impl BallotCollector {
             if said == NoChoice::Invalid {
                 marks.verdict = Some(Verdict::Invalid);
             }
-            let rank = columns
-                .rank
-                .filter(|_| said == NoChoice::Overvote)
-                .and_then(|rank| text(row.cell(rank)).trim().parse().ok());
+            let rank = if said == NoChoice::Overvote {
+                columns.rank.and_then(|rank| text(row.cell(rank)).trim().parse().ok())
+            } else {
+                None
+            };
             marks.passed_over.extend(rank.map(|rank| (rank, None)));
             return;
         }
@@ -117,7 +121,9 @@ impl BallotCollector {
         let cell = |column: usize| text(row.cell(column)).trim();
         let marked = columns.marked.is_none_or(|column| is_marked(cell(column)) == Some(true));
         let rank = columns.rank.map_or(Some(1), |column| cell(column).parse().ok());
-        if let Some(rank) = rank.filter(|_| marked) {
+        if let Some(rank) = rank
+            && marked
+        {
             marks.add_vote(Vote { choice, rank, number: 1 });
         }
     }

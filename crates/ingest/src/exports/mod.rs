@@ -42,10 +42,12 @@ use saylau_sources::opening::{self, OpenSettings, Opened, explain};
 use saylau_sources::sheet::{RowPlace, Shape, Sheet};
 
 use self::ballot::BallotSink;
-pub(crate) use self::export::{ExportInput, sets_of};
 use self::export::{Parts, finish_file, is_archive, is_lookup_table};
 use self::position::Position;
 use self::rows::Rows;
+use self::table::ExportFile;
+
+pub(crate) use self::export::{ExportInput, sets_of};
 
 /// The voting system that a file of cast vote records comes from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -138,7 +140,7 @@ pub(crate) fn read_by(
             } else {
                 let Some((system, separator)) = table::recognise(&head) else { return Ok(None) };
                 let (first, rest) = Rows::open(&file.name, head.chain(text), separator, read_as.clone())?;
-                table::read(system, separator, &first, rest, wanted, sink)?;
+                table::read(system, separator, ExportFile { bytes: &first, rest, wanted }, sink)?;
                 system
             };
             return Ok(Some((system, vec![finish_file(&stamp, read_as)?])));
@@ -150,7 +152,7 @@ pub(crate) fn read_by(
         None if parts.is_archive() => {
             let Some((system, separator, content)) = table::concatenate(&mut parts, wanted)? else { return Ok(None) };
             let (first, rest) = Rows::open(&files[0].name, content.as_slice(), separator, None)?;
-            table::read(system, separator, &first, rest, wanted, sink)?;
+            table::read(system, separator, ExportFile { bytes: &first, rest, wanted }, sink)?;
             return Ok(Some((system, parts.finish()?)));
         }
         None => System::Nist,

@@ -81,12 +81,17 @@ impl OwnCells {
             }
             is_named |= !last.is_empty();
         }
-        let Some(prefix) = self.key_prefix.filter(|_| is_named) else { return Some(is_named) };
+        if !is_named {
+            return Some(is_named);
+        }
+        let Some(prefix) = self.key_prefix else { return Some(is_named) };
         if self.voter.len() == 1 && form::is_one_word(last) {
             self.push_word(last.as_bytes(), keys);
         } else {
             let key = form::voter(self.voter.iter().filter_map(|column| voter_text(cell(*column))));
-            keys.extend(prefix.iter().filter(|_| !key.is_empty()).chain(key.as_bytes()));
+            if !key.is_empty() {
+                keys.extend(prefix.iter().chain(key.as_bytes()));
+            }
         }
         Some(true)
     }
@@ -127,7 +132,10 @@ fn voter_text(cell: &[u8]) -> Option<&str> {
         [b'=', b'"', inner @ .., b'"'] | [b'"', inner @ .., b'"'] => inner,
         _ => cell,
     };
-    let text = std::str::from_utf8(inner).ok().filter(|_| !inner.contains(&b'"'))?;
+    if inner.contains(&b'"') {
+        return None;
+    }
+    let text = std::str::from_utf8(inner).ok()?;
     let is_bare = inner.first().is_some_and(u8::is_ascii_graphic) && inner.last().is_some_and(u8::is_ascii_graphic);
     if is_bare { Some(text) } else { (!inner.starts_with(BYTE_ORDER_MARK)).then(|| text.trim()) }
 }

@@ -60,7 +60,10 @@ pub(crate) fn detect_layout(rows: &[Vec<String>]) -> Option<MarkLayout> {
     let mut columns = MarkLayout::default();
     for (column, name) in header.iter().enumerate() {
         if ranked.contains(&column) {
-            let (title, name) = split_candidate_header(name).filter(|_| asked).unwrap_or(("Choice", name));
+            let (title, name) = match split_candidate_header(name) {
+                Some(split) if asked => split,
+                _ => ("Choice", name.as_str()),
+            };
             let contest = Contest { ranked: true, ..Contest::named(&folded(title)) };
             columns.add_column(column, contest, name, None);
         } else {
@@ -81,7 +84,13 @@ fn count_later_preferences(ballots: &[Vec<String>], columns: &[usize]) -> Option
 /// Parses a rank such as `2` or `2nd choice`. Returns 0 for an empty cell, and `None` for any other text.
 pub(crate) fn parse_rank(cell: &str) -> Option<u64> {
     let words = || match cell.split_once(' ') {
-        Some((number, behind)) => ordinal(number).filter(|_| is_rank_word(behind)),
+        Some((number, behind)) => {
+            if is_rank_word(behind) {
+                ordinal(number)
+            } else {
+                None
+            }
+        }
         None => ordinal(cell),
     };
     if cell.is_empty() { Some(0) } else { cell.parse().ok().or_else(words) }

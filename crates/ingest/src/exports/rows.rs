@@ -183,7 +183,7 @@ impl AnswerCache {
     /// Returns the answers for `row`: cached if the same contest cells occurred before, else computed by `read`.
     #[inline]
     pub(crate) fn answers(&mut self, row: &Row, read: impl FnOnce(&mut Vec<Answer>)) -> &[Answer] {
-        let cells = row.cells.span(self.columns.0, self.columns.1).filter(|_| row.malformed.is_none());
+        let cells = if row.malformed.is_none() { row.cells.span(self.columns.0, self.columns.1) } else { None };
         if let Some(answers) = cells.and_then(|cells| self.known.get(cells)) {
             return &self.kept[answers.clone()];
         }

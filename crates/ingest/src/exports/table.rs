@@ -196,14 +196,19 @@ pub(crate) fn open(bytes: &Bytes, separator: u8, header_rows: usize) -> Result<S
     Ok(Sheet::open(bytes, shape)?.with_cells(Cells::FormulaText))
 }
 
+/// The beginning of a file, its other rows, and how it is opened.
+pub(crate) struct ExportFile<'a> {
+    pub bytes: &'a Bytes,
+    pub rest: Rows<'a>,
+    pub wanted: &'a OpenSettings,
+}
+
 /// Streams the ballots of a table in the format `system` to `sink`. `bytes` is its first chunk and `rest` the
 /// remainder.
 pub(crate) fn read(
     system: System,
     separator: u8,
-    bytes: &Bytes,
-    rest: Rows,
-    wanted: &OpenSettings,
+    ExportFile { bytes, rest, wanted }: ExportFile,
     sink: &mut dyn BallotSink,
 ) -> Result<(), Error> {
     let sample = sample_rows(&bytes.content, separator);

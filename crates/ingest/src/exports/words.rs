@@ -70,7 +70,7 @@ pub(crate) fn merged_ballot_count(cell: &[u8]) -> Option<u64> {
     }
     let lower = text(cell).to_lowercase();
     let words: Vec<&str> = lower.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
-    let number = words.windows(2).find_map(|pair| pair[0].parse().ok().filter(|_| pair[1] == "ballots"))?;
+    let number = words.windows(2).filter(|pair| pair[1] == "ballots").find_map(|pair| pair[0].parse().ok())?;
     (number > 1).then_some(number)
 }
 

@@ -201,7 +201,9 @@ impl Element {
         };
         let is_list = LISTS.contains(&name.as_str());
         match self.members.entry(name) {
-            Entry::Vacant(free) => drop(free.insert(if is_list { Value::Array(vec![value]) } else { value })),
+            Entry::Vacant(free) => {
+                free.insert(if is_list { Value::Array(vec![value]) } else { value });
+            }
             // A repeat becomes an array. Deserializing rejects that for a single-valued field, and ignores it for the
             // other elements that the schemas allow to repeat.
             Entry::Occupied(mut before) => match before.get_mut() {

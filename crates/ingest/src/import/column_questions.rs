@@ -239,8 +239,10 @@ pub(crate) fn check_groups(table: &Table, is_proven: bool, asker: &mut Asker) {
 pub(crate) fn check_ballots(table: &Table, asker: &mut Asker) {
     let options = table.columns(Role::Option);
     let figures = table.columns_where(|role| matches!(role, Role::Account(_)));
-    if let Some(&column) =
-        figures.first().filter(|_| !table.has(Role::Ballot) && options.is_empty() && are_rows_distinct(table))
+    if let Some(&column) = figures.first()
+        && !table.has(Role::Ballot)
+        && options.is_empty()
+        && are_rows_distinct(table)
     {
         let text = msg!("ask-votes-column", column = table.label(column));
         let answers = [table.answer(Role::Votes, &[column], msg!("choice-yes")), ignore(table, column)];

@@ -10,11 +10,13 @@ use saylau_tally::election::Role as OptionRole;
 use saylau_tally::{Kind, Rule};
 
 use super::paper::{Meaning, Paper};
+use super::papers::OtherContests;
 use super::votes::Vote;
 use super::{Answer, Argument, ImportError, Request, Role, group_by, places};
 use crate::count::row_set::RowSet;
 use crate::dictionary::names::{is_contender, is_mixed_case, kazakh_letters, key};
 use crate::dictionary::words;
+use crate::questions::asker::Confirm;
 use crate::questions::{Asker, Check, listed};
 use crate::table::{Shape, Table};
 
@@ -191,7 +193,7 @@ pub(crate) fn find<'t>(
         places::find_constituencies(contest, first, request, paper, asker);
         places::find_stations(contest, paper, asker);
         contest.versions = super::versions::find_order(contest, request, asker);
-        super::papers::fill(contest, first, count > 1, request, paper, asker);
+        super::papers::fill(contest, OtherContests { first, is_one_of_several: count > 1 }, request, paper, asker);
     }
     Ok(contests)
 }
@@ -206,11 +208,11 @@ fn split<'t>(table: &'t Table, vote: &'t Vote, paper: &Paper, asker: &mut Asker)
     };
     let status = (0..table.width()).filter(|column| !table.reduced.contains_key(column)).find(is_status);
     // A code may stand for another candidate in each constituency.
-    let constituency = table
-        .column(Role::Constituency)
-        .or(table.column(Role::Region))
-        .or(table.column(Role::Place))
-        .filter(|_| paper.has_local_codes());
+    let constituency = if paper.has_local_codes() {
+        table.column(Role::Constituency).or(table.column(Role::Region)).or(table.column(Role::Place))
+    } else {
+        None
+    };
     let columns: Vec<usize> = contest.iter().copied().chain(round).chain(status).chain(constituency).collect();
     let (keys, titles) = (table.joined(&columns), table.joined(&contest));
     let mut parts: Vec<Part> = Vec::new();
@@ -364,11 +366,14 @@ fn by_title<'t>(parts: Vec<Part<'t>>, request: &Request, asker: &mut Asker) -> V
     let kind = Contest::single_vote(request).kind;
     let id_and_title = |part: &Part| {
         let is_term = |years| kind == Kind::Senate && words::has(&part.title, years);
-        match () {
-            () if is_term("six") => ("term-6".to_owned(), Some(msg!("title-six-year-term"))),
-            () if is_term("three") => ("term-3".to_owned(), Some(msg!("title-three-year-term"))),
-            () if part.title.is_empty() => ("contest".to_owned(), None),
-            () => (super::manifest::id(&part.title), None),
+        if is_term("six") {
+            ("term-6".to_owned(), Some(msg!("title-six-year-term")))
+        } else if is_term("three") {
+            ("term-3".to_owned(), Some(msg!("title-three-year-term")))
+        } else if part.title.is_empty() {
+            ("contest".to_owned(), None)
+        } else {
+            (super::manifest::id(&part.title), None)
         }
     };
     let mut contests = Vec::new();
@@ -404,16 +409,17 @@ fn by_vote<'t>(parts: Vec<Part<'t>>, request: &Request, paper: &Paper, asker: &m
     let shown: Vec<Option<bool>> = parts
         .iter()
         .map(|part| {
-            let line = part.contenders().find_map(|name| paper.line(name)).filter(|_| has_constituencies);
+            let line = if has_constituencies { part.contenders().find_map(|name| paper.line(name)) } else { None };
             let line = line.or_else(|| part.contenders().find_map(|name| known.get(&key(name)).copied()));
             let (says_lists, says_people) = (words::has(&part.title, "lists"), words::has(&part.title, "people"));
-            match () {
-                () if line.is_some() => line.map(|line| line.constituency.is_none()),
-                () if part.vote.is_for_parties || says_lists != says_people => {
-                    Some(part.vote.is_for_parties || says_lists)
-                }
-                () if part.table.has(Role::Party) => Some(false),
-                () => places::has_own_names(part).filter(|has_own| *has_own).map(|_| false),
+            if line.is_some() {
+                line.map(|line| line.constituency.is_none())
+            } else if part.vote.is_for_parties || says_lists != says_people {
+                Some(part.vote.is_for_parties || says_lists)
+            } else if part.table.has(Role::Party) {
+                Some(false)
+            } else {
+                places::has_own_names(part).filter(|has_own| *has_own).map(|_| false)
             }
         })
         .collect();
@@ -437,16 +443,22 @@ fn by_vote<'t>(parts: Vec<Part<'t>>, request: &Request, paper: &Paper, asker: &m
     for (part, shown) in parts.into_iter().zip(shown) {
         let has_column = part.table.has(Role::Constituency);
         check_lists_as_place(&part, asker);
-        let is_for_lists = shown.unwrap_or_else(|| match () {
-            () if part.contenders().any(|name| lists.contains(name)) => true,
-            () if part.contenders().any(|name| people.contains(name)) => false,
-            // Next to a constituency vote, the list vote has the same names in several constituencies, or no
-            // constituency.
-            () if !people.is_empty() && (!has_column || places::has_own_names(&part).is_some()) => true,
-            () if has_column && places::has_own_names(&part).is_none() => false,
-            () if is_local && request.choices.seats.is_some_and(|seats| seats > 1) => true,
-            () if request.reading.confirmed.iter().any(|entry| entry == ARE_LISTS) => true,
-            () => {
+        let is_for_lists = shown.unwrap_or_else(|| {
+            if part.contenders().any(|name| lists.contains(name)) {
+                true
+            } else if part.contenders().any(|name| people.contains(name)) {
+                false
+            } else if !people.is_empty() && (!has_column || places::has_own_names(&part).is_some()) {
+                // Next to a constituency vote, the list vote has the same names in several constituencies, or no
+                // constituency.
+                true
+            } else if has_column && places::has_own_names(&part).is_none() {
+                false
+            } else if is_local && request.choices.seats.is_some_and(|seats| seats > 1)
+                || request.reading.confirmed.iter().any(|entry| entry == ARE_LISTS)
+            {
+                true
+            } else {
                 ask_which_vote(&part, is_local, asker);
                 false
             }
@@ -467,7 +479,13 @@ fn check_lists_as_place(part: &Part, asker: &mut Asker) {
     if let Some((cell, row)) = cells.iter().find(|(cell, _)| cells.len() > 1 && words::has(cell, "lists")) {
         let advice = Answer::advice(msg!("hint-separate-list-votes"));
         let text = msg!("ask-cell-constituency", cell = *cell);
-        asker.doubt(Check::ListsOrPeople, part.table.place(*row), text, [advice], cell, msg!("choice-yes"));
+        asker.doubt(
+            Check::ListsOrPeople,
+            part.table.place(*row),
+            text,
+            [advice],
+            Confirm { subject: cell, meaning: msg!("choice-yes") },
+        );
     }
 }
 
@@ -482,7 +500,13 @@ fn ask_which_vote(part: &Part, is_local: bool, asker: &mut Asker) {
         _ => Argument::new("confirm", ARE_LISTS),
     };
     let answers = [Answer::new([as_lists], msg!("choice-party-lists"))];
-    asker.doubt(Check::ListsOrPeople, place, text, answers, "", msg!("choice-candidates"));
+    asker.doubt(
+        Check::ListsOrPeople,
+        place,
+        text,
+        answers,
+        Confirm { subject: "", meaning: msg!("choice-candidates") },
+    );
 }
 
 /// Adds a contest for the runoff of each contest that has one.
@@ -503,7 +527,7 @@ fn add_runoffs<'t>(contests: &mut Vec<Contest<'t>>, parts: Vec<Part<'t>>, reques
                 .flat_map(Part::contenders)
                 .any(|name| part.contenders().any(|own| own == name))
         };
-        let only = firsts.first().filter(|_| firsts.len() == 1);
+        let only = if firsts.len() == 1 { firsts.first() } else { None };
         let Some(&first) = only.or_else(|| firsts.iter().find(has_title)).or_else(|| firsts.iter().find(has_names))
         else {
             let text =

@@ -11,7 +11,6 @@ use saylau_sources::opening::{Members, OpenSettings};
 use saylau_tally::Kind;
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use super::contests::{BallotPaper, Contest};
@@ -19,7 +18,7 @@ use super::manifest::{self, Draft, id};
 use super::paper::{Meaning, Paper};
 use super::papers::answers_for_name;
 use super::sources::{many, rules, skip_rules};
-use super::{Answer, Argument, ColumnReading, Described, ImportError, Reading, Request, Role, TableReading, tables};
+use super::{Answer, Argument, ColumnReading, ImportError, Reading, Recognised, Request, Role, TableReading, tables};
 use crate::dictionary::names::key;
 use crate::dictionary::words;
 use crate::exports::describe::{FileContest, Survey, WRITE_IN, survey};
@@ -27,7 +26,7 @@ use crate::exports::sums::Place;
 use crate::exports::{ExportInput, System, is_export, sets_of};
 use crate::questions::{Asker, Check, listed};
 use crate::table::filter::{RowFilter, resolve_in};
-use crate::table::head::{Row, parse_rows};
+use crate::table::head::{TrimmedRow, parse_rows};
 use crate::table::{Shape, Table, paths};
 
 /// The headers of a ballot's number, the best first. A ballot that was scanned twice keeps only its imprinted one.
@@ -75,14 +74,14 @@ struct Export {
     /// A survey for each set of files that is read together.
     surveys: Vec<Survey>,
     /// The first ballots, without their votes.
-    sample: Vec<Row>,
+    sample: Vec<TrimmedRow>,
     /// The headers of the columns without votes, and their roles.
     headers: Vec<String>,
     roles: Vec<Option<Role>>,
 }
 
 /// Drafts the election of an export; `None` if no file is one.
-pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportError> {
+pub(super) fn describe(request: &Request) -> Result<Option<Recognised>, ImportError> {
     let (paper, mut asker) = (Paper::new(request), request.asker());
     let mut exports = open(request, &mut asker)?;
     if exports.is_empty() {
@@ -104,7 +103,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     for export in &exports {
         export.check_status(request, &mut asker);
     }
-    let contest = |own| contest(own, found.len() > 1, &exports, request, &paper, &mut asker);
+    let contest = |own| contest(own, found.len() > 1, &exports, Stated { request, paper: &paper }, &mut asker);
     let contests: Vec<Contest> = found.iter().map(contest).collect();
     asker.finish()?;
 
@@ -112,7 +111,8 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     for (format, own) in draft.format.contest.iter_mut().map(toml::Spanned::get_mut).zip(&found) {
         let options = format.option.iter_mut().chain(format.constituency.iter_mut().flat_map(|own| &mut own.option));
         let name = |written: &String| paper.line(written).map_or_else(|| id(written), |line| id(&line.name));
-        let withdrawn: Vec<String> = own.withdrawn.iter().filter(|_| request.choices.is_ranked()).map(name).collect();
+        let withdrawn: Vec<String> =
+            if request.choices.is_ranked() { own.withdrawn.iter().map(name).collect() } else { Vec::new() };
         options
             .filter(|option| withdrawn.contains(option.id.get_ref()))
             .for_each(|option| option.role = OptionRole::Withdrawn);
@@ -137,7 +137,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     draft.format.source = sources.collect::<Result<Vec<_>, _>>()?.into_iter().flatten().collect();
     draft.format.confirmed = asker.confirmed().to_vec();
     let files = exports.into_iter().flat_map(|export| export.files).collect();
-    Ok(Some(Described { draft, files, reading, is_closed: Some(paper.is_given()), count: None }))
+    Ok(Some(Recognised { draft, files, reading, is_closed: Some(paper.is_given()), count: None }))
 }
 
 /// Surveys all files, and asks about those that are not exports.
@@ -166,7 +166,7 @@ fn open(request: &Request, asker: &mut Asker) -> Result<Vec<Export>, ImportError
             let only = |sheet: &String| Answer::only("sheet", sheet);
             asker.ask(Check::Reading, first.name.clone(), msg!("ask-which-sheet"), sheets.iter().map(only));
         }
-        let is_from_vendor = |survey: &Survey| !matches!(survey.described.system, System::List | System::Qualtrics);
+        let is_from_vendor = |survey: &Survey| !matches!(survey.contents.system, System::List | System::Qualtrics);
         let Some(survey) = survey(None, inputs, &wanted, SAMPLE_BYTES, &grouped)?.filter(is_from_vendor) else {
             let skipped = RowFilter::skip("file", &paths::file_name(&first.path)).option();
             let text = msg!("mixed-export-files", file = first.name.as_str());
@@ -180,7 +180,7 @@ fn open(request: &Request, asker: &mut Asker) -> Result<Vec<Export>, ImportError
         };
         let headers: Vec<String> =
             survey.sums.members.iter().map(|column| survey.sums.headers[*column].clone()).collect();
-        let is_alike = |export: &Export| export.system() == survey.described.system && export.headers == headers;
+        let is_alike = |export: &Export| export.system() == survey.contents.system && export.headers == headers;
         let index = exports.iter().position(is_alike).unwrap_or_else(|| {
             exports.push(Export { roles: vec![None; headers.len()], headers, ..Export::default() });
             exports.len() - 1
@@ -191,7 +191,7 @@ fn open(request: &Request, asker: &mut Asker) -> Result<Vec<Export>, ImportError
             let name = paths::free(&mut taken, (folders.len() > 1 || set.len() > 1).then_some(&folder), path);
             exports[index].files.push((path.clone(), name));
         }
-        exports[index].sample.extend(parse_rows(&survey.described.members, b',').skip(1));
+        exports[index].sample.extend(parse_rows(&survey.contents.members, b',').skip(1));
         exports[index].surveys.push(survey);
     }
     if !exports.is_empty() && !request.second_round.is_empty() {
@@ -270,13 +270,19 @@ fn select(
     if found.is_empty() { Err(msg!("no-votes-in-files")) } else { Ok(()) }
 }
 
+/// What the user stated about the contests.
+#[derive(Clone, Copy)]
+struct Stated<'a> {
+    request: &'a Request<'a>,
+    paper: &'a Paper<'a>,
+}
+
 /// Makes the ballot papers of a contest, and asks about names that the user's paper lacks.
 fn contest(
     own: &FileContest,
     is_one_of_several: bool,
     exports: &[Export],
-    request: &Request,
-    paper: &Paper,
+    Stated { request, paper }: Stated,
     asker: &mut Asker,
 ) -> Contest<'static> {
     let mut places: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
@@ -306,7 +312,7 @@ fn contest(
             .paper
             .iter()
             .filter(|line| line.constituency.as_ref().map_or(is_whole, |own| key(own) == key(constituency)));
-        let mut names: Vec<String> = lines.filter(|_| is_listed).map(|line| line.name.clone()).collect();
+        let mut names: Vec<String> = if is_listed { lines.map(|line| line.name.clone()).collect() } else { Vec::new() };
         for written in own.choices.iter().filter(|name| marked.contains(name.as_str())) {
             let Meaning::Option(name) = paper.meaning(without_number(written, own, paper), true) else { continue };
             if is_listed && paper.line(&name).is_none() && written != WRITE_IN && !paper.is_others(&name) {
@@ -342,7 +348,10 @@ fn without_number<'n>(written: &'n str, contest: &FileContest, paper: &Paper) ->
     }
     let is_known = |name: &&str| contest.choices.iter().any(|other| other == name) || paper.line(name).is_some();
     let is_alone = |name: &&str| contest.choices.iter().filter(|other| bare(other) == Some(name)).count() == 1;
-    bare(written).filter(|_| paper.renamed(written).is_none()).filter(is_known).filter(is_alone).unwrap_or(written)
+    match bare(written) {
+        Some(bare) if paper.renamed(written).is_none() && is_known(&bare) && is_alone(&bare) => bare,
+        _ => written,
+    }
 }
 
 /// Returns the cell that a group of ballots has under a header, if the survey grouped them by it.
@@ -372,7 +381,7 @@ impl Export {
     }
 
     fn system(&self) -> System {
-        self.surveys[0].described.system
+        self.surveys[0].contents.system
     }
 
     fn column(&self, role: Role) -> Option<usize> {
@@ -381,7 +390,7 @@ impl Export {
 
     fn cells(&self, column: usize) -> impl Iterator<Item = &str> {
         // A ballot that is redacted for secrecy has hardly any cell.
-        let is_shown = |row: &&Row| 4 * row.filled().count() > row.cells.len();
+        let is_shown = |row: &&TrimmedRow| 4 * row.filled().count() > row.cells.len();
         self.sample.iter().filter(is_shown).map(move |row| row.cell(column))
     }
 
@@ -433,7 +442,7 @@ impl Export {
         let marked = self.places(request).flat_map(|(survey, place)| survey.names.iter().zip(&place.marked));
         let counted: BTreeSet<&String> =
             marked.filter(|(_, (ballots, _))| *ballots > 0).map(|((title, _), _)| title).collect();
-        let contests = self.surveys.iter().flat_map(|survey| &survey.described.contests);
+        let contests = self.surveys.iter().flat_map(|survey| &survey.contents.contests);
         for own in contests.filter(|own| request.reading.filters.is_empty() || counted.contains(&own.name)) {
             let Some(known) = found.iter_mut().find(|known| known.name == own.name) else {
                 found.push(own.clone());
@@ -444,7 +453,7 @@ impl Export {
             known.withdrawn.extend_from_slice(&own.withdrawn);
             let further: Vec<&String> = own.choices.iter().filter(|name| !known.choices.contains(name)).collect();
             known.choices.extend(further.into_iter().cloned());
-            known.choices.compact_sort_by_key(|name| name == WRITE_IN);
+            known.choices.sort_by_key(|name| name == WRITE_IN);
         }
     }
 
@@ -477,13 +486,13 @@ impl Export {
     ) -> Result<Option<SourceFormat>, ImportError> {
         let mut format = Cvr::new(self.files.iter().map(|(_, name)| name.clone()).collect());
         let (OpenSettings { encoding, member, sheet, .. }, survey) = (tables::wanted(request)?, &self.surveys[0]);
-        let detected = survey.described.read.iter().find_map(|file| file.read_as.as_ref()?.encoding.as_deref());
+        let detected = survey.contents.read.iter().find_map(|file| file.read_as.as_ref()?.encoding.as_deref());
         format.encoding = encoding.or(detected.map(crate::table::head::encoding).transpose()?);
         (format.member, format.sheet, format.revision) =
             (member, sheet, Some(unspanned(saylau_manifest::SourceFlags::LATEST)));
         format.without_contest = request.reading.is_empty_invalid().then_some(WithoutContest::Blank);
         let has = |own: &FileContest| {
-            self.surveys.iter().flat_map(|survey| &survey.described.contests).any(|other| other.name == own.name)
+            self.surveys.iter().flat_map(|survey| &survey.contents.contests).any(|other| other.name == own.name)
         };
         for (own, contest) in found.iter().zip(contests).filter(|(own, _)| has(own)) {
             format.contests.insert(unspanned(own.name.clone()), unspanned(contest.id.clone()));

@@ -17,11 +17,12 @@ use super::{Answer, Request, Role, grids, headings, ranks};
 use crate::dictionary::cells::{days, is_address};
 use crate::dictionary::words::{self, is_answer};
 use crate::exports::describe::WRITE_IN;
+use crate::questions::asker::Confirm;
 use crate::questions::{Asker, Check};
 use crate::table::Table;
 use crate::table::figures::is_descriptive;
 use crate::table::form::{Form, Platform, UNANSWERED};
-use crate::table::head::{Row, parse_rows};
+use crate::table::head::{TrimmedRow, parse_rows};
 use crate::table::rows::Column;
 
 /// The Qualtrics statuses of responses that are not ballots, in label and value exports.
@@ -41,27 +42,26 @@ const NOT_BALLOTS: [&str; 12] = [
 ];
 
 /// Returns the platform that wrote these first rows, and how many of them are the header.
-fn platform(rows: &[Row]) -> Option<(Platform, usize)> {
+fn platform(rows: &[TrimmedRow]) -> Option<(Platform, usize)> {
     let has = |row: usize, meaning| rows.get(row).is_some_and(|row| row.filled().any(|cell| words::is(cell, meaning)));
     let first = &rows.first()?.cells;
     let has_ids = |row: usize| rows.get(row).is_some_and(|row| row.filled().any(|cell| cell.contains("ImportId")));
 
-    match () {
-        () if has_ids(2) => Some((Platform::Qualtrics, 3)),
-        () if has(0, "qualtrics-ballot") && has(1, "qualtrics-ballot") => Some((Platform::Qualtrics, 2)),
-        () if has(0, "monkey-ballot") && has(0, "monkey-collector") && rows.get(1)?.cells[0].is_empty() => {
-            Some((Platform::SurveyMonkey, 2))
-        }
-        () if has(0, "microsoft-start") && has(0, "microsoft-time") && words::is(&first[0], "microsoft-ballot") => {
-            Some((Platform::Microsoft, 1))
-        }
-        () if words::is(&first[0], "google-time")
-            && first[0].starts_with(char::is_uppercase)
-            && !words::has_choice_header(first) =>
-        {
-            Some((Platform::Google, 1))
-        }
-        () => None,
+    if has_ids(2) {
+        Some((Platform::Qualtrics, 3))
+    } else if has(0, "qualtrics-ballot") && has(1, "qualtrics-ballot") {
+        Some((Platform::Qualtrics, 2))
+    } else if has(0, "monkey-ballot") && has(0, "monkey-collector") && rows.get(1)?.cells[0].is_empty() {
+        Some((Platform::SurveyMonkey, 2))
+    } else if has(0, "microsoft-start") && has(0, "microsoft-time") && words::is(&first[0], "microsoft-ballot") {
+        Some((Platform::Microsoft, 1))
+    } else if words::is(&first[0], "google-time")
+        && first[0].starts_with(char::is_uppercase)
+        && !words::has_choice_header(first)
+    {
+        Some((Platform::Google, 1))
+    } else {
+        None
     }
 }
 
@@ -87,7 +87,7 @@ fn own_role(platform: Platform, header: &str) -> Option<Role> {
 
 /// If a platform wrote the table, parses its header accordingly and assigns roles to the platform's columns.
 pub(crate) fn prepare(table: &mut Table, request: &Request) -> Result<(), Error> {
-    let rows: Vec<Row> = parse_rows(&table.head.text, table.head.opening.delimiter).take(3).collect();
+    let rows: Vec<TrimmedRow> = parse_rows(&table.head.text, table.head.opening.delimiter).take(3).collect();
     let Some((platform, height)) = platform(&rows) else { return Ok(()) };
     let lines = rows[0].line..=rows[height - 1].line;
     if request.reading.header.as_ref().is_some_and(|stated| *stated != lines)
@@ -110,13 +110,15 @@ pub(crate) fn prepare(table: &mut Table, request: &Request) -> Result<(), Error>
             Platform::Qualtrics => {
                 let question = upper.strip_suffix("_TEXT").map(|id| id.rsplit_once('_').unwrap_or((id, "")));
                 let text = lower.replace(" - Selected Choice", "");
-                let text = text.strip_suffix(" - Text").filter(|_| question.is_some()).unwrap_or(&text);
-                let parts = text.rsplit_once(" - ").filter(|_| upper.contains('_'));
+                let text = if question.is_some() { text.strip_suffix(" - Text").unwrap_or(&text) } else { &text };
+                let parts = if upper.contains('_') { text.rsplit_once(" - ") } else { None };
                 if let Some((id, code)) = question {
                     let asked = (0..column).find(|other| cell(0, *other) == id);
                     // An export of values has the code of the choice in place of its label.
-                    let label =
-                        |asked| parts.map(|(_, label)| label).filter(|_| !table.has_numbers(asked)).unwrap_or(code);
+                    let label = |asked| match parts {
+                        Some((_, label)) if !table.has_numbers(asked) => label,
+                        _ => code,
+                    };
                     let marker = |asked| (asked, Marker { column: Position(column), equals: label(asked).to_owned() });
                     form.written_in.extend(asked.map(marker));
                     table.roles[column] = asked.is_none().then_some(Role::None);
@@ -175,7 +177,10 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
         let text = msg!("place-column-names-voters", column = table.label(column));
         table.ask(asker, text, [answer]);
     }
-    let Some(form) = table.form.as_ref().filter(|_| !request.reading.is_strict) else { return };
+    if request.reading.is_strict {
+        return;
+    }
+    let Some(form) = table.form.as_ref() else { return };
     let is_qualtrics = form.platform == Platform::Qualtrics;
     let open = table.open_where(|column| !form.is_written_in(*column));
     let has_choice = table.has_labels();
@@ -285,7 +290,13 @@ pub(crate) fn check(table: &Table, votes: &[Vote], request: &Request, asker: &mu
         };
         if let Some([left, right]) = cells.iter().flat_map(|names| names.windows(2)).find(is_joined) {
             let text = msg!("ask-split-name", left, right);
-            asker.doubt(Check::Reading, table.name(), text, [Answer::give_paper()], "commas", msg!("choice-different"));
+            asker.doubt(
+                Check::Reading,
+                table.name(),
+                text,
+                [Answer::give_paper()],
+                Confirm { subject: "commas", meaning: msg!("choice-different") },
+            );
         }
     }
 }

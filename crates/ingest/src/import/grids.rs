@@ -3,7 +3,6 @@
 use std::collections::BTreeSet;
 
 use saylau_sources::form::{Position, Question, ValueKind};
-use saylau_tally::sort::CompactSort;
 
 use super::headings::{self, Numbered};
 use super::paper::Paper;
@@ -32,7 +31,7 @@ pub(crate) fn by_series(table: &Table, columns: &[usize]) -> Groups {
     let mut groups = group(columns, |column| Some(Numbered::parse(&table.headers[column])?.title));
     let number = |column: &usize| Numbered::parse(&table.headers[*column]).map(|numbered| numbered.number);
     for (_, columns) in &mut groups {
-        columns.compact_sort_by_key(number);
+        columns.sort_by_key(number);
     }
     groups
 }
@@ -127,7 +126,7 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Option<Ve
         questions.push(question);
     }
     questions.extend(groups.into_iter().map(|(title, columns)| titled(title, &columns)));
-    questions.compact_sort_by_key(|question| question.columns[0]);
+    questions.sort_by_key(|question| question.columns[0]);
     let is_untitled = questions.len() == 1;
     let vote = |mut question: Question| {
         question.blank.extend(table.form.iter().flat_map(Form::blank));

@@ -150,7 +150,8 @@ impl Draft {
         format.title = contest.title.as_ref().map(name);
         format.round = contest.is_runoff.then(|| unspanned(2));
         format.follows = contest.follows.map(|first| unspanned(all[first].id.clone()));
-        format.date = request.second_date.filter(|_| contest.follows.is_some() && choices.date.is_some()).map(date);
+        format.date =
+            if contest.follows.is_some() && choices.date.is_some() { request.second_date.map(date) } else { None };
         let lacks_numbers = |part: &Part| part.contains_ballots() && !part.table.identifies_ballots();
 
         let assumed = [
@@ -200,7 +201,7 @@ impl Draft {
             if paper.constituency.is_empty() {
                 (format.option, format.entitled) = (options, paper.voters.map(unspanned));
             } else {
-                let seats = paper.seats.or(choices.seats.filter(|_| is_local_list));
+                let seats = paper.seats.or(if is_local_list { choices.seats } else { None });
                 format.constituency.push(ConstituencyFormat {
                     option: options,
                     seats,
@@ -222,8 +223,11 @@ impl Draft {
         let has_own_seats = contest.papers.iter().all(|paper| paper.seats.is_some() && !paper.constituency.is_empty());
         if matches!(rule, Rule::PartyList | Rule::Plurality | Rule::Stv) && !has_own_seats {
             let is_one_of_several = all.len() > 1;
-            let in_title =
-                saylau_sources::titles::seats_in(&contest.id).filter(|_| is_one_of_several || choices.seats.is_none());
+            let in_title = if is_one_of_several || choices.seats.is_none() {
+                saylau_sources::titles::seats_in(&contest.id)
+            } else {
+                None
+            };
             if in_title.is_some() && in_title != choices.seats {
                 self.assume(&msg!("assumed-seats-from-title", title = contest.id));
             }

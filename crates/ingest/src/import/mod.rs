@@ -44,7 +44,6 @@ use saylau_i18n::message::Message;
 use saylau_manifest::manifest::ElectionFormat;
 use saylau_sources::error::Error;
 use saylau_sources::input::InputPath;
-use saylau_tally::sort::CompactSort;
 
 use self::contests::Contest;
 use self::paper::Paper;
@@ -107,11 +106,11 @@ impl Open {
 /// The files of a request.
 enum Input {
     Tables(Vec<Table>),
-    Described(Box<Described>),
+    Recognised(Box<Recognised>),
 }
 
 /// The draft for files whose format says how they are read: exports of voting systems, and those of a profile.
-struct Described {
+struct Recognised {
     draft: Draft,
     files: Vec<(InputPath, String)>,
     reading: Reading,
@@ -120,7 +119,7 @@ struct Described {
     count: Option<Loaded>,
 }
 
-impl Described {
+impl Recognised {
     fn count(
         self,
         request: &Request,
@@ -156,15 +155,15 @@ fn group_by<T, K: Ord>(items: impl IntoIterator<Item = T>, key: impl Fn(&T) -> K
 }
 
 fn open(request: &Request) -> Result<Input, ImportError> {
-    let mut described = profiles::describe(request)?;
-    if described.is_none() && exports::is_non_tabular(request) {
-        described = exports::describe(request)?;
+    let mut recognised = profiles::describe(request)?;
+    if recognised.is_none() && exports::is_non_tabular(request) {
+        recognised = exports::describe(request)?;
     }
-    let tables = if described.is_none() { tables::open(request)? } else { Vec::new() };
+    let tables = if recognised.is_none() { tables::open(request)? } else { Vec::new() };
     if exports::are_among(&tables) {
-        described = exports::describe(request)?;
+        recognised = exports::describe(request)?;
     }
-    Ok(described.map_or(Input::Tables(tables), |described| Input::Described(Box::new(described))))
+    Ok(recognised.map_or(Input::Tables(tables), |recognised| Input::Recognised(Box::new(recognised))))
 }
 
 /// Gives each column of the files a role, drafts their `election.toml`, counts by it and runs the checks.
@@ -186,9 +185,9 @@ pub(crate) fn import_with(
     let (paper, mut asker) = (Paper::new(request), request.asker());
     let tables = match open(request)? {
         Input::Tables(tables) => tables,
-        Input::Described(mut described) => {
-            remembered::record(&mut described.draft.format, &[], request);
-            return described.count(request, amend);
+        Input::Recognised(mut recognised) => {
+            remembered::record(&mut recognised.draft.format, &[], request);
+            return recognised.count(request, amend);
         }
     };
     let tables = tables::read(tables, request, &paper, &mut asker)?;
@@ -221,7 +220,7 @@ pub(crate) fn import_with(
     amend(&mut draft.format)?;
 
     let mut files: Vec<_> = tables.iter().map(|table| (table.head.path.clone(), table.stored_name.clone())).collect();
-    files.compact_sort_by(|(_, left), (_, right)| left.cmp(right));
+    files.sort_by(|(_, left), (_, right)| left.cmp(right));
     files.dedup();
     let count = request.passes.load(&draft.counted_toml(), &files, &request.options);
     if let Ok(loaded) = &count {
@@ -249,7 +248,7 @@ pub fn inspect(request: &Request) -> Result<(Reading, Vec<Question>), ImportErro
     let mut asker = request.asker();
     let tables = match open(request) {
         Ok(Input::Tables(tables)) => tables,
-        Ok(Input::Described(described)) => return Ok((described.reading, Vec::new())),
+        Ok(Input::Recognised(recognised)) => return Ok((recognised.reading, Vec::new())),
         Err(ImportError::Questions(questions)) => return Ok((Reading::default(), questions)),
         Err(error) => return Err(error),
     };

@@ -36,8 +36,10 @@ impl<'r> Paper<'r> {
         let lines: FxHashMap<_, _> =
             codes.clone().chain(request.paper.iter().rev().map(|line| (key(&line.name), line))).collect();
         let are_local = codes.clone().any(|(code, line)| lines[&code].name != line.name);
-        let local = codes
-            .filter(|_| are_local)
+        let local = are_local
+            .then_some(codes)
+            .into_iter()
+            .flatten()
             .filter_map(|(code, line)| Some(([code, key(line.constituency.as_ref()?)], line)));
         let look_alikes = request.paper.iter().rev().filter(|line| lines[&key(&line.name)].name != line.name);
         let look_alikes = look_alikes.map(|line| (line.name.as_str(), line)).collect();
@@ -101,7 +103,9 @@ impl<'r> Paper<'r> {
             return Meaning::Account(Account::Invalid);
         }
         let no_vote = words::no_vote(name);
-        if let Some(line) = self.line(label).filter(|_| no_vote != Some(Account::Invalid)) {
+        if let Some(line) = self.line(label)
+            && no_vote != Some(Account::Invalid)
+        {
             return Meaning::Option(line.name.clone());
         }
         if self.is_others(name) || renamed.is_some_and(|name| key(name) == key(label)) {

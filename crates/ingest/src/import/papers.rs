@@ -8,7 +8,6 @@ use saylau_sources::natural::natural;
 use saylau_sources::nearest::nearest;
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
-use saylau_tally::sort::CompactSort;
 
 use super::contests::{BallotPaper, Contest, Part};
 use super::paper::Paper;
@@ -29,11 +28,17 @@ struct Found<'p> {
     has_votes: bool,
 }
 
+/// How a contest relates to the others of its election.
+#[derive(Clone, Copy)]
+pub(crate) struct OtherContests<'a> {
+    pub first: Option<&'a Contest<'a>>,
+    pub is_one_of_several: bool,
+}
+
 /// Fills in the ballot papers of a contest. `is_one_of_several` says that the user's paper may serve other contests too.
 pub(crate) fn fill(
     contest: &mut Contest,
-    first: Option<&Contest>,
-    is_one_of_several: bool,
+    OtherContests { first, is_one_of_several }: OtherContests,
     request: &Request,
     paper: &Paper,
     asker: &mut Asker,
@@ -134,7 +139,7 @@ fn check_unplaced(contest: &Contest, found: &[(String, Vec<Found>)], asker: &mut
 
 /// Returns the names in each constituency that the first round has, or else the `given` ballot paper.
 fn known_lines<'a>(
-    first: Option<&'a Contest>,
+    first: Option<&'a Contest<'a>>,
     given: &'a [Candidate],
     has_local_lines: bool,
 ) -> Vec<(String, Vec<&'a str>)> {
@@ -191,10 +196,10 @@ fn names_by_constituency<'c>(contest: &'c Contest) -> Vec<(String, Vec<Found<'c>
         let mut seen = BTreeSet::new();
         names.retain(|found| found.has_votes == with_votes.contains(found.name) && seen.insert(found.name));
         if is_by_cells {
-            names.compact_sort_by(|left, right| natural(left.name, right.name));
+            names.sort_by(|left, right| natural(left.name, right.name));
         }
     }
-    all.compact_sort_by(|(left, _), (right, _)| natural(left, right));
+    all.sort_by(|(left, _), (right, _)| natural(left, right));
     all
 }
 
@@ -237,7 +242,7 @@ fn add_missing_answer(options: &mut Vec<String>) {
             options.push(names[usize::from(is_latin)].to_owned());
         }
     }
-    options.compact_sort_by_key(|name| words::option_role(name) != OptionRole::Yes);
+    options.sort_by_key(|name| words::option_role(name) != OptionRole::Yes);
 }
 
 /// Adds the seats of each constituency, and the voters that ballots repeat in all rows of a station.
@@ -246,7 +251,7 @@ fn add_figures(contest: &mut Contest, asker: &mut Asker) {
     for part in &contest.parts {
         let table = part.table;
         let on_list = Role::Account(Account::OnList);
-        let voters = table.column(on_list).filter(|_| part.contains_ballots());
+        let voters = if part.contains_ballots() { table.column(on_list) } else { None };
         let seats = (Role::Seats, table.column(Role::Seats), part.constituency.as_slice());
         for (role, column, place) in [seats, (on_list, voters, &part.station)] {
             let Some(column) = column else { continue };

@@ -18,7 +18,7 @@ use super::places::distinct;
 use super::{Answer, Argument, Request, Role};
 use crate::dictionary::names::key;
 use crate::dictionary::words;
-use crate::questions::asker::with_option;
+use crate::questions::asker::{Confirm, with_option};
 use crate::questions::{Asker, Check};
 use crate::table::filter::RowFilter;
 use crate::table::paths::file_name;
@@ -54,7 +54,13 @@ fn check_one_region(part: &Part, asker: &mut Asker) {
             Answer::new([RowFilter::only(&part.table.reference(column), region).option()], msg!("choice-only-this"))
         };
         let (text, answers) = (msg!("ask-one-maslikhat"), regions.iter().take(5).map(only));
-        asker.doubt(Check::SeveralVotes, part.table.place(*row), text, answers, "regions", msg!("choice-one-vote"));
+        asker.doubt(
+            Check::SeveralVotes,
+            part.table.place(*row),
+            text,
+            answers,
+            Confirm { subject: "regions", meaning: msg!("choice-one-vote") },
+        );
     }
 }
 
@@ -74,7 +80,13 @@ fn check_namesakes(part: &Part, asker: &mut Asker) {
         {
             let advice = Answer::advice(msg!("hint-distinguish-names"));
             let text = msg!("ask-two-parties", name);
-            asker.doubt(Check::NamesAlike, table.place(row), text, [advice], name, msg!("choice-yes"));
+            asker.doubt(
+                Check::NamesAlike,
+                table.place(row),
+                text,
+                [advice],
+                Confirm { subject: name, meaning: msg!("choice-yes") },
+            );
         }
     }
 }
@@ -89,11 +101,10 @@ fn check_rejected(part: &Part, request: &Request, asker: &mut Asker) {
             && words::is(written, "no")
             && !request.reading.invalid.iter().any(|word| key(word) == key(written))
     };
-    if let Some((&label, _)) = part
-        .labels
-        .iter()
-        .find(is_ambiguous)
-        .filter(|_| !part.is_spoilt && has(OptionRole::Yes) && !has(OptionRole::No))
+    if let Some((&label, _)) = part.labels.iter().find(is_ambiguous)
+        && !part.is_spoilt
+        && has(OptionRole::Yes)
+        && !has(OptionRole::No)
     {
         let written = &part.vote.labels[label];
         let answers = [
@@ -172,11 +183,14 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
         let apart = (contest.kind == Kind::Custom || contest.kind == Kind::Referendum)
             .then(|| with_option("column", "contest=file", msg!("choice-each-separate-vote")));
         let added = with_option("column", "station=file", msg!("choice-each-station"));
-        let runoff = runoff_answer(contest, request).filter(|_| later.table.head.path != earlier.table.head.path);
+        let runoff =
+            if later.table.head.path == earlier.table.head.path { None } else { runoff_answer(contest, request) };
         let answers = skipped.into_iter().chain(apart).chain(runoff);
         let place = later.table.head.name.clone();
         match meaning {
-            Some(meaning) => asker.doubt(Check::PartsOverlap, place, text, answers, &name, meaning),
+            Some(meaning) => {
+                asker.doubt(Check::PartsOverlap, place, text, answers, Confirm { subject: &name, meaning });
+            }
             None => asker.ask(Check::PartsOverlap, place, text, answers.chain((!has_places(later)).then_some(added))),
         }
     };

@@ -5,13 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_i18n::message::msg;
 use saylau_tally::Kind;
-use saylau_tally::sort::CompactSort;
 
 use super::contests::{Contest, Part};
 use super::paper::Paper;
 use super::{Answer, Request, Role};
 use crate::dictionary::names::{is_mixed_case, key};
 use crate::dictionary::words::are_alike;
+use crate::questions::asker::Confirm;
 use crate::questions::{Asker, Check, listed};
 use crate::table::Table;
 use crate::table::rows::Column;
@@ -39,7 +39,7 @@ fn labels_by_place(part: &Part, places: &Column) -> Vec<(usize, usize)> {
         }
     });
     // Codes follow the order of the rows, so a stable sort finds long runs.
-    pairs.compact_sort_by_key(|(place, _)| *place);
+    pairs.sort_by_key(|(place, _)| *place);
     pairs.chunk_by_mut(|left, right| left.0 == right.0).for_each(<[_]>::sort_unstable);
     pairs.dedup();
     pairs
@@ -122,7 +122,7 @@ pub(crate) fn find_constituencies(
 ) {
     let (kind, is_custom) = (contest.kind, contest.kind == Kind::Custom);
     let named = |table: &Table| {
-        table.column(Role::Constituency).or(table.column(Role::Region).filter(|_| kind == Kind::Senate))
+        table.column(Role::Constituency).or(if kind == Kind::Senate { table.column(Role::Region) } else { None })
     };
     let all_have = |find: Finder| contest.parts.iter().all(|part| find(part.table).is_some());
     if let Some(first) = first {
@@ -188,11 +188,11 @@ pub(crate) fn find_constituencies(
     let are_respelt = is_split && groups[1].iter().all(|name| groups[0].iter().any(|other| are_alike(name, other)));
     let is_place_stated = request.reading.states(Role::Place);
     let splits_itself = is_split && may_split && contested > 0 && !are_respelt && !is_place_stated;
-    if let Some(find) = finders.iter().filter(|_| splits_itself).find(separates) {
+    if splits_itself && let Some(find) = finders.iter().find(separates) {
         return set_constituency(contest, find);
     }
     // Namesakes may connect the constituencies.
-    let nearly = finders.iter().filter(|_| may_split).find(|find| {
+    let nearly = if may_split { &finders[..] } else { &[] }.iter().find(|find| {
         let places = by(find);
         are_names_local(&places) == Some(true) && places.values().filter(|names| names.len() > 1).count() > 1
     });
@@ -200,9 +200,11 @@ pub(crate) fn find_constituencies(
         let table = contest.parts[0].table;
         let column = nearly.or_else(|| finders.iter().find(separates)).and_then(|find| find(table));
         let role = if may_split { Role::Constituency } else { Role::Contest };
-        let apart = column
-            .filter(|_| may_split || is_custom)
-            .map(|column| table.answer(role, &[column], msg!("choice-separate-results")));
+        let apart = if may_split || is_custom {
+            column.map(|column| table.answer(role, &[column], msg!("choice-separate-results")))
+        } else {
+            None
+        };
         let other = contest.parts.iter().find(|part| {
             !std::ptr::eq(part.table, table)
                 && part.contenders().all(|name| contest.parts[0].contenders().all(|own| own != name))
@@ -216,8 +218,7 @@ pub(crate) fn find_constituencies(
             table.name(),
             text,
             apart.into_iter().chain(skip),
-            "",
-            msg!("choice-one-vote"),
+            Confirm { subject: "", meaning: msg!("choice-one-vote") },
         );
     }
 }
@@ -297,10 +298,12 @@ pub(crate) fn find_stations(contest: &mut Contest, paper: &Paper, asker: &mut As
     let mut added = vec![0; contest.parts.len()];
     for level in 0..depth + 2 {
         let repeats = is_in_two_areas(&contest.parts, |part| area(part, level));
-        for (part, added) in contest.parts.iter_mut().zip(&mut added).filter(|_| repeats) {
-            if let Some(column) = area(part, level).filter(|column| !part.station.contains(column)) {
-                part.station.insert(*added, column);
-                *added += 1;
+        if repeats {
+            for (part, added) in contest.parts.iter_mut().zip(&mut added) {
+                if let Some(column) = area(part, level).filter(|column| !part.station.contains(column)) {
+                    part.station.insert(*added, column);
+                    *added += 1;
+                }
             }
         }
     }
@@ -357,7 +360,10 @@ fn ask_about_empty(part: &Part, asker: &mut Asker) {
 
 /// Asks about a constituency of totals that `--same` names, since only those of ballots are renamed.
 fn ask_about_renamed(part: &Part, paper: &Paper, asker: &mut Asker) {
-    let Some(column) = part.constituency.filter(|_| !part.contains_ballots()) else { return };
+    if part.contains_ballots() {
+        return;
+    }
+    let Some(column) = part.constituency else { return };
     for (cell, row) in part.cells(column) {
         let name = paper.respelt_place(cell);
         if name != cell {
@@ -416,7 +422,7 @@ fn spellings(parts: &[Part], paper: &Paper) -> BTreeMap<String, String> {
     let mut usual: FxHashMap<(usize, String), &str> = FxHashMap::default();
     let mut found = BTreeMap::new();
     let mut all = Vec::from_iter(all);
-    all.compact_sort_by_key(|(_, cell)| !is_mixed_case(cell));
+    all.sort_by_key(|(_, cell)| !is_mixed_case(cell));
     for (level, cell) in all {
         let name = paper.respelt_place(cell);
         let name = *usual.entry((level, key(name))).or_insert(name);

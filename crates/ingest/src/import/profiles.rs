@@ -13,7 +13,7 @@ use saylau_tally::finding::{Code, Finding, Severity};
 
 use super::contests::{BallotPaper, Contest};
 use super::manifest::{Draft, id};
-use super::{Answer, Argument, ByProfile, Described, ImportError, Question, Reading, Request};
+use super::{Answer, Argument, ByProfile, ImportError, Question, Reading, Recognised, Request};
 use crate::count::load_by_profile;
 use crate::count::loaded::Loaded;
 use crate::count::totals::matching_profiles;
@@ -68,7 +68,7 @@ impl Profile {
 }
 
 /// Drafts the election of files that a profile describes; `None` if none does.
-pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportError> {
+pub(super) fn describe(request: &Request) -> Result<Option<Recognised>, ImportError> {
     let choices = &request.choices;
     // Profiles do not state which answer means yes, which vote is for lists, or which files have a runoff.
     let is_applicable = !choices.is_question() && !request.has_both_votes() && request.second_round.is_empty();
@@ -95,7 +95,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     }
     let names: Vec<String> = files.iter().map(|(_, name)| name.clone()).collect();
     let sources = ElectionFile::named(&profile.name, profile.text.as_bytes())?.profile_sources(&names)?;
-    draft.format.source = sources.into_iter().map(|source| SourceFormat::Described(source.into())).collect();
+    draft.format.source = sources.into_iter().map(|source| SourceFormat::Totals(source.into())).collect();
     // The profile explains all columns, and the publisher states the names.
     draft.format.confirmed =
         ["column", "name"].map(str::to_owned).into_iter().chain(request.reading.confirmed.iter().cloned()).collect();
@@ -106,7 +106,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Described>, ImportErr
     };
     let reading = Reading { notes: vec![note], ..Reading::default() };
     let count = (!choices.decides() && choices.votes_each.is_none() && request.paper.is_empty()).then_some(loaded);
-    Ok(Some(Described { draft, files, reading, is_closed: None, count }))
+    Ok(Some(Recognised { draft, files, reading, is_closed: None, count }))
 }
 
 /// Returns the built-in profile that fits the files, with its count. It fits if the files have every column that it

@@ -12,6 +12,7 @@ use super::votes::Vote;
 use super::{Answer, Argument, Request, Role, grids};
 use crate::dictionary::cells::{figure, is_nothing};
 use crate::dictionary::words::{self, Match};
+use crate::questions::asker::Confirm;
 use crate::questions::{Asker, Check, listed};
 use crate::table::Table;
 use crate::table::figures::is_descriptive;
@@ -71,19 +72,23 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
             && numbered[0].number < 2
             && numbered.windows(2).all(|pair| pair[0].number + 1 == pair[1].number);
         let says_rank = numbered.iter().any(|own| own.is_rank);
-        let role = match () {
-            () if !is_whole || series.iter().all(|column| has_marks(table, *column)) => continue,
-            () if table.has_numbers(series[0]) && (has_choice || !is_ranked) => continue,
-            () if table.has_numbers(series[0]) && !says_rank => {
-                let answers = [
-                    table.answer(Role::Preference, &series, msg!("choice-candidate-numbers")),
-                    table.answer(Role::Rank, &series, msg!("choice-ranks")),
-                ];
-                return ask_about_numbers(table, &series, answers, asker);
-            }
-            () if says_rank || is_ranked => Role::Preference,
-            () if has_choice || table.has_numbers(series[1]) => continue,
-            () => Role::Choice,
+        let role = if !is_whole
+            || series.iter().all(|column| has_marks(table, *column))
+            || (table.has_numbers(series[0]) && (has_choice || !is_ranked))
+        {
+            continue;
+        } else if table.has_numbers(series[0]) && !says_rank {
+            let answers = [
+                table.answer(Role::Preference, &series, msg!("choice-candidate-numbers")),
+                table.answer(Role::Rank, &series, msg!("choice-ranks")),
+            ];
+            return ask_about_numbers(table, &series, answers, asker);
+        } else if says_rank || is_ranked {
+            Role::Preference
+        } else if has_choice || table.has_numbers(series[1]) {
+            continue;
+        } else {
+            Role::Choice
         };
         table.infer_all(series, role);
     }
@@ -242,7 +247,13 @@ pub(crate) fn check(table: &Table, votes: &[Vote], asker: &mut Asker) {
                 let reversed = (1..=last).map(|rank| Argument::same(&(last + 1 - rank).to_string(), &rank.to_string()));
                 let answers = [Answer::new(reversed, msg!("choice-highest-first"))];
                 let text = msg!("ask-irregular-ranks", odd, all);
-                asker.doubt(Check::Reading, table.name(), text, answers, "ranks", msg!("choice-are-ranks"));
+                asker.doubt(
+                    Check::Reading,
+                    table.name(),
+                    text,
+                    answers,
+                    Confirm { subject: "ranks", meaning: msg!("choice-are-ranks") },
+                );
             }
         } else if let (ValueKind::Scores, Some(weight)) = (question.holds, table.column(Role::Weight)) {
             let is_spread =
@@ -250,7 +261,13 @@ pub(crate) fn check(table: &Table, votes: &[Vote], asker: &mut Asker) {
             if table.counted.iter().any(is_spread) {
                 let answers = [table.answer(Role::None, &[weight], msg!("choice-already-weighted"))];
                 let text = msg!("ask-points-weighted", column = table.label(weight));
-                asker.doubt(Check::Reading, table.name(), text, answers, "weight", msg!("choice-apply-weight"));
+                asker.doubt(
+                    Check::Reading,
+                    table.name(),
+                    text,
+                    answers,
+                    Confirm { subject: "weight", meaning: msg!("choice-apply-weight") },
+                );
             }
         }
     }

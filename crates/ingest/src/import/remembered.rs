@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use saylau_i18n::message::{Message, msg};
 use saylau_manifest::manifest::{ElectionFormat, ReadingFormat};
 use saylau_tally::Kind;
+use saylau_tally::iter::single;
 
 use super::{Answer, Argument, ReadOptions, Request, Role, tables};
 use crate::dictionary::words;
@@ -66,8 +67,8 @@ pub(super) fn record(format: &mut ElectionFormat, tables: &[Table], request: &Re
         .chain(stated.is_missing_zero.then(|| Argument::new("missing", "zero")));
     reading.options = options.map(|Argument { name, value, .. }| format!("{name} {value}")).collect();
     if is_first && is_undivided && request.choices.kind == Kind::Custom && !request.choices.is_for_lists() {
-        let mut named = constituencies(tables).into_iter();
-        reading.constituency = named.next().filter(|_| named.next().is_none());
+        let named = constituencies(tables).into_iter();
+        reading.constituency = single(named);
     }
 }
 
@@ -162,7 +163,10 @@ pub(super) fn check_constituency(tables: &[Table], request: &Request, asker: &mu
     let mut others = constituencies(tables);
     others.remove(known);
     let named = tables.iter().find_map(|table| Some((table, table.column(Role::Constituency)?)));
-    if let Some((table, column)) = named.filter(|_| !others.is_empty() && request.choices.decides()) {
+    if let Some((table, column)) = named
+        && !others.is_empty()
+        && request.choices.decides()
+    {
         let text = msg!("ask-other-constituency", known, others = listed(others.iter().map(String::as_str)));
         let added = table.answer(Role::Place, &[column], msg!("choice-no-add-up"));
         asker.ask(Check::SeveralVotes, table.name(), text, [Answer::advice(msg!("hint-certify-together")), added]);

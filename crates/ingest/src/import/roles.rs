@@ -78,13 +78,15 @@ pub(crate) fn assign(table: &mut Table, request: &Request, paper: &Paper, asker:
     if request.choices.is_question() && !request.reading.is_strict {
         by_answers(table);
     }
-    for column in table.open_columns().into_iter().filter(|_| !request.reading.is_strict) {
-        if table.mostly(column, is_address) && !table.has(Role::Voter) {
-            table.infer(column, Role::Voter);
-        } else if table.mostly(column, |cell| !days(cell).is_empty())
-            && !words::has(&table.headers[column], "descriptive")
-        {
-            table.infer(column, Role::Time);
+    if !request.reading.is_strict {
+        for column in table.open_columns() {
+            if table.mostly(column, is_address) && !table.has(Role::Voter) {
+                table.infer(column, Role::Voter);
+            } else if table.mostly(column, |cell| !days(cell).is_empty())
+                && !words::has(&table.headers[column], "descriptive")
+            {
+                table.infer(column, Role::Time);
+            }
         }
     }
 }
@@ -112,11 +114,13 @@ fn by_answers(table: &mut Table) {
 /// Finds the columns that a line of the ballot paper heads.
 fn by_names(table: &mut Table, request: &Request, paper: &Paper) {
     let open = table.open_columns();
-    let role = |header: &str| words::option_role(paper.renamed(header).filter(|_| paper.is_given()).unwrap_or(header));
+    let role = |header: &str| {
+        words::option_role(if paper.is_given() { paper.renamed(header).unwrap_or(header) } else { header })
+    };
     let roles: Vec<OptionRole> = open.iter().map(|column| role(&table.headers[*column])).collect();
     // `No` also heads the numbers of rows, which come first.
     let answer = |wanted| open.iter().zip(&roles).rfind(|(_, role)| **role == wanted).map(|(column, _)| *column);
-    let answers = answer(OptionRole::Yes).zip(answer(OptionRole::No)).filter(|_| !table.has(Role::Option));
+    let answers = if table.has(Role::Option) { None } else { answer(OptionRole::Yes).zip(answer(OptionRole::No)) };
     for (&column, role) in open.iter().zip(&roles) {
         let is_option = match role {
             OptionRole::Yes | OptionRole::No => {

@@ -108,23 +108,24 @@ pub(crate) fn decide(table: &mut Table, request: &Request, asker: &mut Asker) {
     };
     let has_ranks = table.columns(Role::Rank).len() > usize::from(has_choice);
     let ranks_names = table.has(Role::Preference) || table.has(Role::Score) || has_ranks;
-    table.shape = match () {
-        () if ranks_names && !table.has(Role::Votes) && !table.has(Role::Option) => Some(Shape::Ballots),
-        () if table.has(Role::Option) => Some(if are_marks() { Shape::Ballots } else { Shape::Wide }),
-        () if has_choice && table.has(Role::Votes) => Some(Shape::Long),
-        () if has_choice
-            && (table.identifies_ballots() || unknown_figures(table).is_empty() || !are_rows_distinct(table)) =>
-        {
-            Some(Shape::Ballots)
-        }
-        () if !has_choice
-            && !request.reading.is_strict
-            && !table.identifies_ballots()
-            && !unknown_figures(table).is_empty() =>
-        {
-            Some(Shape::Wide)
-        }
-        () => None,
+    table.shape = if ranks_names && !table.has(Role::Votes) && !table.has(Role::Option) {
+        Some(Shape::Ballots)
+    } else if table.has(Role::Option) {
+        Some(if are_marks() { Shape::Ballots } else { Shape::Wide })
+    } else if has_choice && table.has(Role::Votes) {
+        Some(Shape::Long)
+    } else if has_choice
+        && (table.identifies_ballots() || unknown_figures(table).is_empty() || !are_rows_distinct(table))
+    {
+        Some(Shape::Ballots)
+    } else if !has_choice
+        && !request.reading.is_strict
+        && !table.identifies_ballots()
+        && !unknown_figures(table).is_empty()
+    {
+        Some(Shape::Wide)
+    } else {
+        None
     };
     if table.contains_ballots() {
         // Once ballots are grouped, nothing shows that a column numbers their rows.
@@ -170,22 +171,24 @@ fn infer_choice(table: &mut Table) {
     let has_one_figure = table.has(Role::Votes) && figures.is_empty()
         || !table.has(Role::Votes) && figures.len() + headed(table, "total").len() == 1;
 
-    let (role, found) = match () {
-        () if table.width() == 1 && table.roles[0].is_none() => (Role::Choice, vec![0]),
-        () if !titled.is_empty() && figures.is_empty() && !table.has(Role::Votes) => (Role::Choice, titled),
-        () if table.has(Role::Party) && named.is_empty() => return,
-        () if has_one_figure && !named.is_empty() => (Role::Choice, named),
-        () if table.has(Role::Votes) && has_one_figure && text.len() == 1 && table.has_where(Role::is_place) => {
-            (Role::Choice, text)
-        }
-        () if marked.len() > 1
-            && titled.is_empty()
-            && figures.iter().all(|column| marked.contains(column))
-            && !table.has(Role::Votes) =>
-        {
-            (Role::Option, marked)
-        }
-        () => return,
+    let (role, found) = if table.width() == 1 && table.roles[0].is_none() {
+        (Role::Choice, vec![0])
+    } else if !titled.is_empty() && figures.is_empty() && !table.has(Role::Votes) {
+        (Role::Choice, titled)
+    } else if table.has(Role::Party) && named.is_empty() {
+        return;
+    } else if has_one_figure && !named.is_empty() {
+        (Role::Choice, named)
+    } else if table.has(Role::Votes) && has_one_figure && text.len() == 1 && table.has_where(Role::is_place) {
+        (Role::Choice, text)
+    } else if marked.len() > 1
+        && titled.is_empty()
+        && figures.iter().all(|column| marked.contains(column))
+        && !table.has(Role::Votes)
+    {
+        (Role::Option, marked)
+    } else {
+        return;
     };
     table.infer_all(found, role);
 }
@@ -230,8 +233,8 @@ fn infer_votes(table: &mut Table) {
 fn infer_identity(table: &mut Table) {
     let is_distinct = |table: &Table, column: &usize| 2 * table.filled(*column).len() > table.counted.len();
     for (meaning, role) in [("row-number", Role::Ballot), ("name", Role::Voter)] {
-        if let Some(column) =
-            headed(table, meaning).into_iter().find(|column| is_distinct(table, column)).filter(|_| !table.has(role))
+        if let Some(column) = headed(table, meaning).into_iter().find(|column| is_distinct(table, column))
+            && !table.has(role)
         {
             table.infer(column, role);
         }
@@ -241,10 +244,11 @@ fn infer_identity(table: &mut Table) {
 /// Removes ballot-only roles from the columns of a table of totals.
 fn release_ballot_roles(table: &mut Table, asker: &mut Asker) {
     for column in table.columns_where(|role| matches!(role, Role::Voter | Role::Weight)) {
-        let weighted = table
-            .column(Role::Votes)
-            .filter(|_| !table.has(Role::Weight))
-            .map(|votes| table.answer(Role::Weight, &[votes], msg!("choice-weighted-ballots")));
+        let weighted = if table.has(Role::Weight) {
+            None
+        } else {
+            table.column(Role::Votes).map(|votes| table.answer(Role::Weight, &[votes], msg!("choice-weighted-ballots")))
+        };
         let answers = weighted.into_iter().chain([table.answer(Role::None, &[column], msg!("choice-totals"))]);
         let text = msg!("ask-totals-or-ballots", column = table.label(column));
         table.ask(asker, text, answers);

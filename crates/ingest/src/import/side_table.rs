@@ -55,7 +55,12 @@ pub fn side_table(path: &InputPath, encoding: Option<&str>) -> Result<SideTable,
     Ok(SideTable {
         rows,
         has_header: !head.header.is_empty(),
-        title: head.titles.iter().flat_map(head::Row::filled).find(|cell| !cell.starts_with("sep=")).map(str::to_owned),
+        title: head
+            .titles
+            .iter()
+            .flat_map(head::TrimmedRow::filled)
+            .find(|cell| !cell.starts_with("sep="))
+            .map(str::to_owned),
         skip_rows: (head.titles.len() + head.header.len().saturating_sub(1)) as u64,
         opening: head.opening,
     })

@@ -4,9 +4,9 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_manifest::SourceFlags;
 use saylau_manifest::manifest::{
-    Answers, Cells, Choice, ColumnName, DelimiterFormat, DescribedFormat, EmptyVotes, FileCell, Keep, Lines, MarkCells,
-    Marked, NoChoice, NumbersFormat, OneOrMany, Position, Purpose, RulesFormat, SkipFormat, SourceFormat, Spanned,
-    Spellings, ValueKind, VersionsFormat, WithoutContest, unspanned,
+    Answers, Cells, Choice, ColumnName, DelimiterFormat, EmptyVotes, FileCell, Keep, Lines, MarkCells, Marked,
+    NoChoice, NumbersFormat, OneOrMany, Position, Purpose, RulesFormat, SkipFormat, SourceFormat, Spanned, Spellings,
+    TotalsFormat, ValueKind, VersionsFormat, WithoutContest, unspanned,
 };
 use saylau_tally::count::Account;
 
@@ -103,7 +103,9 @@ macro_rules! ballot_source {
         columns.region = $source.region().map(|column| unspanned(name(column)));
         columns.constituency = part.constituency.map(|column| unspanned(name(column)));
         columns.ballot = number.map(|column| unspanned(name(column)));
-        columns.ballot_within = many(part.within.iter().copied().filter(|_| number.is_some()).map(&name));
+        if number.is_some() {
+            columns.ballot_within = many(part.within.iter().copied().map(&name));
+        }
         format
     }};
 }
@@ -148,7 +150,7 @@ impl Source<'_> {
             || self.has_row_for_each_mark();
         let are_options = self.part.labels.values().all(|(meaning, _)| matches!(meaning, Meaning::Option(_)));
         match (table.shape, question.holds, &question.columns[..]) {
-            (Some(Shape::Long | Shape::Wide), ..) => SourceFormat::Described(Box::new(unspanned(self.totals()))),
+            (Some(Shape::Long | Shape::Wide), ..) => SourceFormat::Totals(Box::new(unspanned(self.totals()))),
             (_, ValueKind::Names, [_]) if !needs_form && (has_one_vote || question.separator.is_none()) => {
                 SourceFormat::Choice(Box::new(unspanned(self.choice())))
             }
@@ -314,15 +316,15 @@ impl Source<'_> {
             );
         }
         format.distinct_numbers = table.has(Role::Voter) && table.has(Role::Ballot) && keep != Some(Keep::Together);
-        format.keep = keep.filter(|_| !voter.is_empty()).map(unspanned);
+        format.keep = if voter.is_empty() { None } else { keep.map(unspanned) };
         format.voter = voter.into_iter().map(Position).collect();
         format
     }
 
-    fn totals(&self) -> DescribedFormat {
+    fn totals(&self) -> TotalsFormat {
         let (Self { contest, part, .. }, table) = (self, self.part.table);
         let (head, name) = (&table.head, |column| column_name(table, column));
-        let mut format = DescribedFormat::new(self.files.clone());
+        let mut format = TotalsFormat::new(self.files.clone());
         (format.encoding, format.member, format.sheet) =
             (head.opening.encoding, head.opening.member.clone(), head.opening.sheet.clone());
         format.delimiter = DelimiterFormat::from_byte(head.opening.delimiter).unwrap_or_default();

@@ -12,9 +12,10 @@ use super::shape::unknown_figures;
 use super::{Answer, Role, column_questions};
 use crate::dictionary::cells::{is_nothing, is_numeric, number_format};
 use crate::dictionary::words;
+use crate::questions::asker::Confirm;
 use crate::questions::{Asker, Check};
 use crate::table::figures::{figures, is_descriptive, stated_total, sums};
-use crate::table::head::{Head, Row};
+use crate::table::head::{Head, TrimmedRow};
 use crate::table::{RowKind, Shape, Table};
 
 /// Transposes the table. `stations` are the columns that each hold a station's votes.
@@ -86,7 +87,7 @@ fn mark_notes(table: &mut Table, figures: &[usize]) {
         return;
     }
     let rows = &table.rows;
-    let row_at = |row: usize| Row { line: rows.lines.at(row), start: 0, cells: table.row_cells(row) };
+    let row_at = |row: usize| TrimmedRow { line: rows.lines.at(row), start: 0, cells: table.row_cells(row) };
     // In a table without places, a line of the protocol is a row like any other.
     let has_lines = table.shape == Some(Shape::Long)
         && table.columns_where(Role::is_place).iter().all(|column| *column >= table.width());
@@ -133,7 +134,13 @@ fn mark_numbering(table: &mut Table, asker: &mut Asker) {
     } else {
         let answers = [Answer::new([table.skip_option(0, "1")], msg!("choice-column-numbers"))];
         let text = msg!("ask-numbering-row");
-        asker.doubt(Check::Reading, table.place(0), text, answers, &table.head.name, msg!("choice-holds-votes"));
+        asker.doubt(
+            Check::Reading,
+            table.place(0),
+            text,
+            answers,
+            Confirm { subject: &table.head.name, meaning: msg!("choice-holds-votes") },
+        );
     }
 }
 
@@ -184,8 +191,10 @@ pub(crate) fn find_candidates(table: &mut Table, is_paper_given: bool, asker: &m
         };
         let mut unknown = unknown_figures(table);
         let (first, last) = (unknown.first().copied(), unknown.last().copied());
-        let is_among =
-            |column: usize| first.is_some_and(|first| first < column) && last.is_some_and(|last| column <= last + 1);
+        let is_among = |column: usize| {
+            first.is_some_and(|first| first < column)
+                && last.is_some_and(|last| (last + 1..column).all(|between| is_descriptive(table, between)))
+        };
         unknown.extend(table.open_where(|column| is_among(*column) && is_empty(column)));
         unknown.sort_unstable();
         let totals = total_columns(table);
@@ -198,7 +207,9 @@ pub(crate) fn find_candidates(table: &mut Table, is_paper_given: bool, asker: &m
         let valid_run = table.column(Role::Account(Account::Valid)).as_ref().and_then(run_of);
         let run = valid_run.or_else(|| totals.iter().chain(&unnamed).filter_map(run_of).max_by_key(Vec::len));
         is_proven = run.is_some();
-        table.explained.extend(unknown.iter().filter(|_| is_proven));
+        if is_proven {
+            table.explained.extend(unknown.iter());
+        }
         table.infer_all(run.unwrap_or(unknown), Role::Option);
     }
     let options = table.columns(Role::Option);

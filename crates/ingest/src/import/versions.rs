@@ -19,7 +19,10 @@ fn versioned<'c>(contest: &'c Contest) -> impl Iterator<Item = (&'c Part<'c>, us
 pub(crate) fn find_order(contest: &Contest, request: &Request, asker: &mut Asker) -> Option<VersionOrder> {
     let cells: BTreeSet<&str> =
         versioned(contest).flat_map(|(part, column)| part.cells(column)).map(|(cell, _)| cell).collect();
-    let (first, column) = versioned(contest).next().filter(|_| cells.len() > 1)?;
+    if cells.len() <= 1 {
+        return None;
+    }
+    let (first, column) = versioned(contest).next()?;
     let stages = ["provisional", "final"].map(|stage| cells.iter().find(|cell| words::is(cell, stage)));
     let stages = VersionOrder::Listed(stages.into_iter().flatten().map(|cell| (*cell).to_owned()).collect());
     let order = [VersionOrder::Number, VersionOrder::Date, stages]

@@ -60,6 +60,12 @@ pub(crate) fn column_subject(table: &Table, column: usize) -> String {
     }
 }
 
+/// The answer that dismisses a doubt: `--confirm CODE=SUBJECT`, and what it means.
+pub(crate) struct Confirm<'a> {
+    pub subject: &'a str,
+    pub meaning: Message,
+}
+
 impl Asker {
     pub(crate) fn new(confirmed: Vec<String>) -> Self {
         Self { confirmed, ..Self::default() }
@@ -136,8 +142,7 @@ impl Asker {
         place: String,
         text: Message,
         answers: impl IntoIterator<Item = Answer>,
-        subject: &str,
-        meaning: Message,
+        Confirm { subject, meaning }: Confirm,
     ) {
         let entry = if subject.is_empty() { check.code().to_owned() } else { format!("{}={subject}", check.code()) };
         let confirmation = with_option("confirm", &entry, meaning);

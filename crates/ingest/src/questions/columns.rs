@@ -87,7 +87,7 @@ fn likely_votes(table: &Table, column: usize) -> Option<Answer> {
         return answer(Role::Option, &options, msg!("choice-further-votes"));
     } else if table.shape != Some(Shape::Ballots) {
         let has_years = words::is(header, "year") && table.filled(column).len() > 1;
-        return answer(Role::Contest, &[column], msg!("choice-separate-votes")).filter(|_| has_years);
+        return if has_years { answer(Role::Contest, &[column], msg!("choice-separate-votes")) } else { None };
     }
     let continues = |choice: &usize| {
         let own = &table.headers[*choice];
@@ -202,7 +202,10 @@ fn about_text(
         let answers = answers.map(|(role, meaning)| table.answer(role, &[column], meaning));
         return Some((msg!("ask-candidate-groups", label, samples), answers.into()));
     }
-    let rarest = values.iter().min_by_key(|value| value.rows).filter(|_| is_flag && !has_status)?;
+    if !is_flag || has_status {
+        return None;
+    }
+    let rarest = values.iter().min_by_key(|value| value.rows)?;
     let mut answers = vec![skip_rows(table, column, &rarest.text)];
     if table.shape == Some(Shape::Ballots) && !rarest.text.is_empty() {
         let spoilt = [Argument::new("invalid", &rarest.text), Argument::new("confirm", column_subject(table, column))];

@@ -3,9 +3,8 @@
 use saylau_i18n::message::{Message, msg};
 use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::finding::{Code, Finding, Severity};
-use saylau_tally::sort::CompactSort;
 
-use super::asker::with_option;
+use super::asker::{Confirm, with_option};
 use super::question::{Answer, ImportError};
 use super::{Asker, Check};
 use crate::count::findings::controls::last_component;
@@ -36,7 +35,9 @@ pub(super) fn check(loaded: &Loaded, tables: &[Table], asker: &mut Asker) {
             ];
             let answers = answers.map(|(keep, meaning)| with_option("keep", keep, meaning));
             asker.ask(Check::BallotRepeated, place(finding, tables), msg!("ask-repeated-voter"), answers);
-        } else if let Some(names) = finding.text("names").filter(|_| finding.code == Code::NamesAlike) {
+        } else if let Some(names) = finding.text("names")
+            && finding.code == Code::NamesAlike
+        {
             let advice = Answer::advice(msg!("hint-spell-consistently"));
             let place = place_of_station(names.split(['“', '”']).nth(1).unwrap_or(names), tables);
             asker.doubt(
@@ -44,8 +45,7 @@ pub(super) fn check(loaded: &Loaded, tables: &[Table], asker: &mut Asker) {
                 place,
                 msg!("ask-lookalike-names", names),
                 [advice],
-                "places",
-                msg!("choice-different"),
+                Confirm { subject: "places", meaning: msg!("choice-different") },
             );
         } else if finding.code == Code::StationSumOfOthers
             && finding.severity != Severity::Blocking
@@ -110,8 +110,7 @@ fn ask_about_station(station: &str, text: Message, tables: &[Table], asker: &mut
         place_of_station(station, tables),
         text,
         skipped,
-        station,
-        msg!("choice-is-station"),
+        Confirm { subject: station, meaning: msg!("choice-is-station") },
     );
 }
 
@@ -124,26 +123,28 @@ pub(super) fn votes(station: &StationCount) -> u128 {
 fn check_unnumbered(count: &ContestCount, tables: &[Table], asker: &mut Asker) {
     let is_numbered = |station: &&StationCount| last_component(station.station.as_str()).contains(char::is_numeric);
     let (mut numbered, others): (Vec<_>, Vec<_>) = count.stations.iter().partition(is_numbered);
-    numbered.compact_sort_by_key(|station| station.station.as_str());
-    let largest = numbered.iter().copied().map(votes).max().filter(|_| numbered.len() > others.len());
-    for station in others.into_iter().filter(|_| !numbered.is_empty()) {
-        let name = station.station.as_str();
-        // `Oakton` may sum `Oakton 1` and `Oakton 2`.
-        let after = &numbered[numbered.partition_point(|other| other.station.as_str() < name)..];
-        let parts: Vec<u128> = after
-            .iter()
-            .take_while(|other| other.station.as_str().starts_with(name))
-            .map(|other| votes(other))
-            .collect();
-        let text = if parts.len() > 1 && votes(station) == parts.iter().sum() {
-            msg!("ask-sum-station", station = name)
-        } else if largest.is_some_and(|largest| 2 * votes(station) >= 3 * largest.max(1)) {
-            msg!("ask-oversized-station", name)
-        } else {
-            continue;
-        };
-        if find(name, tables).is_some() {
-            ask_about_station(name, text, tables, asker);
+    numbered.sort_by_key(|station| station.station.as_str());
+    let largest = if numbered.len() > others.len() { numbered.iter().copied().map(votes).max() } else { None };
+    if !numbered.is_empty() {
+        for station in others {
+            let name = station.station.as_str();
+            // `Oakton` may sum `Oakton 1` and `Oakton 2`.
+            let after = &numbered[numbered.partition_point(|other| other.station.as_str() < name)..];
+            let parts: Vec<u128> = after
+                .iter()
+                .take_while(|other| other.station.as_str().starts_with(name))
+                .map(|other| votes(other))
+                .collect();
+            let text = if parts.len() > 1 && votes(station) == parts.iter().sum() {
+                msg!("ask-sum-station", station = name)
+            } else if largest.is_some_and(|largest| 2 * votes(station) >= 3 * largest.max(1)) {
+                msg!("ask-oversized-station", name)
+            } else {
+                continue;
+            };
+            if find(name, tables).is_some() {
+                ask_about_station(name, text, tables, asker);
+            }
         }
     }
 }
@@ -154,7 +155,9 @@ fn check_unexplained(count: &ContestCount, tables: &[Table], asker: &mut Asker) 
     let sums =
         lacking().filter_map(|station| Some((u128::from(station.count.account(Account::InBoxes)?), votes(station))));
     let (ballots, votes) = sums.fold((0, 0), |(ballots, votes), own| (ballots + own.0, votes + own.1));
-    if let Some(first) = lacking().next().filter(|_| 10 * votes < 9 * ballots) {
+    if let Some(first) = lacking().next()
+        && 10 * votes < 9 * ballots
+    {
         let text = msg!("ask-mostly-invalid", ballots = ballots.to_string(), votes = votes.to_string());
         let advice = Answer::advice(msg!("hint-add-candidate-votes"));
         asker.doubt(
@@ -162,8 +165,7 @@ fn check_unexplained(count: &ContestCount, tables: &[Table], asker: &mut Asker) 
             place_of_station(first.station.as_str(), tables),
             text,
             [advice],
-            "ballots",
-            msg!("choice-are-invalid"),
+            Confirm { subject: "ballots", meaning: msg!("choice-are-invalid") },
         );
     }
 }
@@ -187,8 +189,7 @@ fn check_stated(table: &Table, count: &ContestCount, votes_each: u64, asker: &mu
                 table.head.at(row.line),
                 text,
                 [advice],
-                &file_name(&table.head.path),
-                msg!("choice-table-right"),
+                Confirm { subject: &file_name(&table.head.path), meaning: msg!("choice-table-right") },
             );
         }
     }
@@ -223,8 +224,7 @@ pub fn check_voters(loaded: &Loaded) -> Result<(), ImportError> {
                     finding.map_or_default(|finding| place(finding, &[])),
                     text,
                     [advice],
-                    name,
-                    msg!("choice-is-right"),
+                    Confirm { subject: name, meaning: msg!("choice-is-right") },
                 );
             }
         }

@@ -6,7 +6,7 @@ use saylau_i18n::message::msg;
 use saylau_sources::coded::CodedRows;
 use saylau_sources::opening::{Encoding, is_workbook};
 
-use super::asker::with_option;
+use super::asker::{Confirm, with_option};
 use super::columns::vote_columns;
 use super::question::{Answer, Argument, ImportError, Question};
 use super::{Asker, Check, listed};
@@ -109,8 +109,7 @@ pub(crate) fn check_head(table: &Table, is_sheet_stated: bool, asker: &mut Asker
                     table.head.path.display().to_string(),
                     text,
                     [advice],
-                    "sheets",
-                    msg!("choice-do-not-count"),
+                    Confirm { subject: "sheets", meaning: msg!("choice-do-not-count") },
                 );
             }
             return true;
@@ -127,7 +126,10 @@ pub(crate) fn check_head(table: &Table, is_sheet_stated: bool, asker: &mut Asker
 
 /// Asks about a title that is followed by a repeated header.
 pub(crate) fn check_second_table(table: &Table, asker: &mut Asker) {
-    let Some(header) = table.head.header.last().filter(|_| !table.is_turned) else { return };
+    if table.is_turned {
+        return;
+    }
+    let Some(header) = table.head.header.last() else { return };
     let cells = |row: usize| (0..table.width()).map(move |column| table.rows.cell(row, column));
     let is_title = |row: &usize| {
         table.kinds.get(row + 1) == Some(&RowKind::Note)
@@ -143,9 +145,11 @@ pub(crate) fn check_second_table(table: &Table, asker: &mut Asker) {
 
 /// Runs the checks that need the roles and all rows.
 pub(crate) fn check(table: &Table, asker: &mut Asker) {
-    for column in (0..table.width()).filter(|_| table.head.may_be_kazakh && !table.head.is_whole) {
-        if let Some(value) = table.values(column).iter().find(|value| reads_differently(&value.text)) {
-            asker.push(which_encoding(table.place_of(column, |cell| cell == value.text), &value.text));
+    if table.head.may_be_kazakh && !table.head.is_whole {
+        for column in 0..table.width() {
+            if let Some(value) = table.values(column).iter().find(|value| reads_differently(&value.text)) {
+                asker.push(which_encoding(table.place_of(column, |cell| cell == value.text), &value.text));
+            }
         }
     }
     check_unseen(table, asker);
@@ -175,14 +179,26 @@ fn check_unseen(table: &Table, asker: &mut Asker) {
     let advice = || [Answer::advice(msg!("hint-unhide-or-delete"))];
     if let Some(row) = head.unseen.hidden_rows().iter().find(|row| is_counted(**row)) {
         let text = msg!("ask-hidden-row", row = row + 1);
-        asker.doubt(Check::Hidden, head.at(u64::from(*row) + 1), text, advice(), &subject, msg!("choice-count-hidden"));
+        asker.doubt(
+            Check::Hidden,
+            head.at(u64::from(*row) + 1),
+            text,
+            advice(),
+            Confirm { subject: &subject, meaning: msg!("choice-count-hidden") },
+        );
     }
     if let Some(column) = head.unseen.hidden_columns().iter().find(|column| {
         is_read(**column)
             && (table.is_turned || table.has_numbers(**column as usize) || table.shape == Some(Shape::Ballots))
     }) {
         let text = msg!("ask-hidden-column", column = column + 1);
-        asker.doubt(Check::Hidden, head.name.clone(), text, advice(), &subject, msg!("choice-count-hidden"));
+        asker.doubt(
+            Check::Hidden,
+            head.name.clone(),
+            text,
+            advice(),
+            Confirm { subject: &subject, meaning: msg!("choice-count-hidden") },
+        );
     }
     let matters = |row, column| is_counted(row) && is_read(column);
     if let Some(question) = struck(head, matters) {
@@ -191,14 +207,19 @@ fn check_unseen(table: &Table, asker: &mut Asker) {
             question.place,
             question.text,
             question.answers,
-            &format!("{subject}/struck"),
-            msg!("choice-count-struck"),
+            Confirm { subject: &format!("{subject}/struck"), meaning: msg!("choice-count-struck") },
         );
     }
     if let Some((row, cell)) = head.unseen.counted(matters) {
         let text = msg!("ask-covered-cell", cell);
         let advice = Answer::advice(msg!("hint-delete-or-revision"));
-        asker.doubt(Check::Hidden, head.at(u64::from(row) + 1), text, [advice], &subject, msg!("choice-count-hidden"));
+        asker.doubt(
+            Check::Hidden,
+            head.at(u64::from(row) + 1),
+            text,
+            [advice],
+            Confirm { subject: &subject, meaning: msg!("choice-count-hidden") },
+        );
     }
     let uncalculated = head.unseen.saved_as_zero(matters).or_else(|| head.unseen.without_values());
     if let Some(why) = uncalculated {
@@ -208,8 +229,7 @@ fn check_unseen(table: &Table, asker: &mut Asker) {
             head.name.clone(),
             msg!("sheet-incomplete", why),
             [advice],
-            &subject,
-            msg!("choice-ignore-cells"),
+            Confirm { subject: &subject, meaning: msg!("choice-ignore-cells") },
         );
     }
 }
@@ -233,8 +253,7 @@ fn check_notes(table: &Table, asker: &mut Asker) {
                 place,
                 msg!("ask-note", note = listed([line.as_str()])),
                 [advice],
-                &subject,
-                msg!("choice-does-not"),
+                Confirm { subject: &subject, meaning: msg!("choice-does-not") },
             );
         } else if table.shape != Some(Shape::Ballots) && has_figures() && !words::says_total(&line) {
             let text = msg!("ask-second-table", figures = listed([line.as_str()]));
@@ -242,7 +261,13 @@ fn check_notes(table: &Table, asker: &mut Asker) {
                 Answer::new([Argument::placeholder("header", "N")], msg!("choice-header-line")),
                 Answer::advice(msg!("hint-split-tables")),
             ];
-            asker.doubt(Check::Unreadable, place, text, answers, &subject, msg!("choice-not-votes"));
+            asker.doubt(
+                Check::Unreadable,
+                place,
+                text,
+                answers,
+                Confirm { subject: &subject, meaning: msg!("choice-not-votes") },
+            );
         }
     }
 }
@@ -303,6 +328,12 @@ fn check_last_line(table: &Table, asker: &mut Asker) {
         let place = table.rows.lines.iter().next_back().map_or_else(|| head.name.clone(), |line| head.at(line));
         let text = msg!("ask-truncated-file", cell);
         let advice = Answer::advice(msg!("hint-get-complete-file"));
-        asker.doubt(Check::CutShort, place, text, [advice], &file_name(&head.path), msg!("choice-complete"));
+        asker.doubt(
+            Check::CutShort,
+            place,
+            text,
+            [advice],
+            Confirm { subject: &file_name(&head.path), meaning: msg!("choice-complete") },
+        );
     }
 }

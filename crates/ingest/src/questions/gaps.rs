@@ -10,7 +10,7 @@ use saylau_tally::finding::Code;
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
-use super::asker::with_option;
+use super::asker::{Confirm, with_option};
 use super::columns::vote_columns;
 use super::question::Answer;
 use super::{Asker, Check, figures};
@@ -34,7 +34,7 @@ pub(super) fn check(loaded: &Loaded, format: &ElectionFormat, tables: &[Table], 
     let set_aside: BTreeSet<_> = loaded.set_aside.iter().map(|row| (&row.place.file, row.place.line)).collect();
     let is_undeclared = |file: &str| {
         format.source.iter().any(|source| {
-            matches!(source, SourceFormat::Described(own) if own.get_ref().empty_votes.is_none())
+            matches!(source, SourceFormat::Totals(own) if own.get_ref().empty_votes.is_none())
                 && source.clone().reads(file)
         })
     };
@@ -128,8 +128,7 @@ fn check_percentages<'s>(table: &Table, stations: impl Iterator<Item = &'s Stati
                     table.place(row),
                     text,
                     [advice],
-                    &file,
-                    msg!("choice-other-percentages"),
+                    Confirm { subject: &file, meaning: msg!("choice-other-percentages") },
                 );
             }
         }

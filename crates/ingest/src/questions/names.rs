@@ -5,7 +5,6 @@ use saylau_manifest::manifest::{Assumption, ElectionFormat};
 use saylau_tally::count::{Account, StationCount};
 use saylau_tally::election::{Constituency, Role as OptionRole};
 use saylau_tally::mapping::Layout;
-use saylau_tally::sort::CompactSort;
 
 use super::asker::with_option;
 use super::question::{Answer, Argument};
@@ -67,24 +66,27 @@ fn oddity(name: &str, is_large: bool, are_others_words: bool, is_on_ballots: boo
     let has_signs = name.starts_with(['#', '=', '<', '\\'])
         || (is_on_ballots && name.contains(": "))
         || (!has_letters && (are_others_words || !name.contains(char::is_numeric)));
-    Some(match () {
-        () if name.contains(['?', '\u{fffd}']) => msg!("name-garbled"),
-        () if words::has(name, "withdrawn") => msg!("name-marked-withdrawn"),
-        () if words::is(name, "others") => return is_large.then(|| msg!("name-may-be-several")),
-        () if has_letters
-            && is_short
-            && (is_term
-                || (words::is_share(name) && !words::is_personal_name(name))
-                || words::has_any(name, &["doubtful", "descriptive-figure", "way", "write-in"])
-                || words::says_total(name))
-            || is_line
-            || words::option_role(name) == OptionRole::No
-            || words::has(name, "protocol") =>
-        {
-            msg!("name-is-protocol-term")
-        }
-        () if has_signs => msg!("name-looks-unusual"),
-        () => return None,
+    Some(if name.contains(['?', '\u{fffd}']) {
+        msg!("name-garbled")
+    } else if words::has(name, "withdrawn") {
+        msg!("name-marked-withdrawn")
+    } else if words::is(name, "others") {
+        return is_large.then(|| msg!("name-may-be-several"));
+    } else if has_letters
+        && is_short
+        && (is_term
+            || (words::is_share(name) && !words::is_personal_name(name))
+            || words::has_any(name, &["doubtful", "descriptive-figure", "way", "write-in"])
+            || words::says_total(name))
+        || is_line
+        || words::option_role(name) == OptionRole::No
+        || words::has(name, "protocol")
+    {
+        msg!("name-is-protocol-term")
+    } else if has_signs {
+        msg!("name-looks-unusual")
+    } else {
+        return None;
     })
 }
 
@@ -144,7 +146,8 @@ impl Names<'_> {
                     .iter()
                     .any(|other| *other != option && words::option_role(self.name(*other)) != OptionRole::Contender);
             if let Some(why) = oddity(name, is_large, are_others_words, !self.are_totals)
-                .filter(|_| !is_answer && !asker.is_confirmed_name(name))
+                && !is_answer
+                && !asker.is_confirmed_name(name)
             {
                 self.ask_about_odd(option, &why, asker);
             }
@@ -182,7 +185,7 @@ impl Names<'_> {
         let before = asker.len();
         for (index, other) in possible_pairs(&spellings) {
             let mut pair = [open[index], open[other]];
-            pair.compact_sort_by_key(|option| self.votes[*option]);
+            pair.sort_by_key(|option| self.votes[*option]);
             let [rare, usual] = pair;
             let are_together = || {
                 self.are_totals
@@ -221,7 +224,7 @@ impl Names<'_> {
             let with_rest = || stations.iter().zip(&totals).map(|(station, total)| (*station, total - own(station)));
             let is_sum_of_rest = |with_invalid: bool| {
                 let invalid = |station: &StationCount| {
-                    u128::from(station.count.account(Account::Invalid).filter(|_| with_invalid).unwrap_or(0))
+                    if with_invalid { u128::from(station.count.account(Account::Invalid).unwrap_or(0)) } else { 0 }
                 };
                 with_votes > 2 && with_rest().all(|(station, rest)| own(station) == rest + invalid(station))
             };

@@ -7,7 +7,7 @@ use saylau_i18n::message::msg;
 use saylau_sources::ballots::groups::{MAX_PATTERNS, pattern};
 use saylau_sources::form;
 
-use super::asker::{skip_rows, with_option};
+use super::asker::{Confirm, skip_rows, with_option};
 use super::question::{Answer, Argument};
 use super::{Asker, Check, files, listed};
 use crate::dictionary::cells::{day_part, days, is_nothing};
@@ -66,8 +66,11 @@ fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Ask
     if role.is_none() && values.iter().all(|value| value.text.is_empty()) {
         return;
     }
-    let choice =
-        table.column(Role::Choice).or(table.column(Role::Party)).filter(|_| !table.reduced.contains_key(&column));
+    let choice = if table.reduced.contains_key(&column) {
+        None
+    } else {
+        table.column(Role::Choice).or(table.column(Role::Party))
+    };
     let has_vote = |row: usize| {
         choice.is_none_or(|choice| {
             !is_nothing(table.rows.cell(row, choice)) && words::no_vote(table.rows.cell(row, choice)).is_none()
@@ -95,8 +98,10 @@ fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Ask
         (says_so || is_other_status) && !is_invalid(cell) && !asker.is_confirmed(&format!("value={cell}")) && matters()
     };
     let mut doubtful: Vec<&Value> = values.iter().filter(is_doubtful).collect();
-    if let Some(choice) =
-        choice.filter(|_| doubtful.is_empty() && role.is_none() && table.shape == Some(Shape::Ballots))
+    if let Some(choice) = choice
+        && doubtful.is_empty()
+        && role.is_none()
+        && table.shape == Some(Shape::Ballots)
     {
         // Rows without a choice that a column sets apart may be voters who did not come, or events of a log.
         let is_empty = |row: &usize| table.rows.cell(*row, choice).is_empty();
@@ -152,7 +157,13 @@ fn check_stations(table: &Table, column: usize, asker: &mut Asker) {
     ];
     let answers = [Answer::new(turned, msg!("choice-columns-are-places")), skip_rows(table, column, line)];
     let place = table.place_of(column, |cell| cell == line);
-    asker.doubt(Check::Reading, place, msg!("ask-line-station", line), answers, line, msg!("choice-yes"));
+    asker.doubt(
+        Check::Reading,
+        place,
+        msg!("ask-line-station", line),
+        answers,
+        Confirm { subject: line, meaning: msg!("choice-yes") },
+    );
 }
 
 /// Asks about weights such as `1.200` among whole numbers, where the point may separate thousands.
@@ -163,7 +174,10 @@ fn check_weights(table: &Table, column: usize, asker: &mut Asker) {
         !value.text.starts_with('0')
             && value.text.rsplit('.').next().is_some_and(|end| end.len() == 3 && !end.contains(','))
     };
-    if let Some(value) = pointed.first().filter(|_| !whole.is_empty() && pointed.iter().all(may_be_thousands)) {
+    if let Some(value) = pointed.first()
+        && !whole.is_empty()
+        && pointed.iter().all(may_be_thousands)
+    {
         let cell = value.text.as_ref();
         let advice = [Answer::advice(msg!("hint-remove-separator"))];
         let text = msg!("ask-decimal-point", cell);
@@ -172,8 +186,7 @@ fn check_weights(table: &Table, column: usize, asker: &mut Asker) {
             table.place_of(column, |own| own == cell),
             text,
             advice,
-            "weight",
-            msg!("choice-yes"),
+            Confirm { subject: "weight", meaning: msg!("choice-yes") },
         );
     }
 }
@@ -187,7 +200,13 @@ fn check_empty_lines(table: &Table, asker: &mut Asker) {
     if let Some(pair) = lines.windows(2).find(|pair| pair[1] > pair[0] + 1) {
         let advice = Answer::advice(msg!("hint-write-blank"));
         let text = msg!("ask-empty-lines");
-        asker.doubt(Check::RowStatus, table.head.at(pair[0] + 1), text, [advice], "empty", msg!("choice-do-not-count"));
+        asker.doubt(
+            Check::RowStatus,
+            table.head.at(pair[0] + 1),
+            text,
+            [advice],
+            Confirm { subject: "empty", meaning: msg!("choice-do-not-count") },
+        );
     }
 }
 
@@ -216,8 +235,7 @@ fn check_days(table: &Table, column: usize, context: &Context, asker: &mut Asker
         table.place_of(column, |cell| day_part(cell) == example),
         text,
         [skipped],
-        "",
-        msg!("choice-count-them"),
+        Confirm { subject: "", meaning: msg!("choice-count-them") },
     );
 }
 
@@ -239,8 +257,10 @@ fn check_numbers(table: &Table, column: usize, asker: &mut Asker) {
     };
     let Some((usual, _)) = patterns.iter().find(is_usual) else { return };
     // The scan stops distinguishing patterns once there are very many, as with random identifiers.
-    let Some(odd) = values.iter().find(|value| shape(&value.text) != *usual).filter(|_| patterns.len() < MAX_PATTERNS)
-    else {
+    if patterns.len() >= MAX_PATTERNS {
+        return;
+    }
+    let Some(odd) = values.iter().find(|value| shape(&value.text) != *usual) else {
         return;
     };
     let own = shape(&odd.text);
@@ -261,8 +281,7 @@ fn check_numbers(table: &Table, column: usize, asker: &mut Asker) {
         table.place_of(column, |cell| shape(cell) == own),
         question,
         [skipped],
-        text,
-        msg!("choice-count-them"),
+        Confirm { subject: text, meaning: msg!("choice-count-them") },
     );
 }
 
@@ -287,7 +306,13 @@ fn check_roll(table: &Table, roll: &BTreeSet<String>, asker: &mut Asker) {
     let text = msg!("ask-voters-off-roll", rows);
     let skipped = (rows <= 20)
         .then(|| Answer::new(names.map(|name| table.skip_option(columns[0], name)), msg!("choice-skip-rows")));
-    asker.doubt(Check::VotersDiffer, table.head.at(*line), text, skipped, "roll", msg!("choice-count-them"));
+    asker.doubt(
+        Check::VotersDiffer,
+        table.head.at(*line),
+        text,
+        skipped,
+        Confirm { subject: "roll", meaning: msg!("choice-count-them") },
+    );
 }
 
 /// Asks if `--keep` must choose among a voter's ballots, and the rows are not in chronological order.
@@ -295,6 +320,12 @@ fn check_order(table: &Table, asker: &mut Asker) {
     if table.keeps_by_time && table.has(Role::Voter) && table.is_oldest_first().is_none() {
         let text = msg!("ask-row-order");
         let advice = Answer::advice(msg!("hint-sort-by-time"));
-        asker.doubt(Check::BallotRepeated, table.head.name.clone(), text, [advice], "order", msg!("choice-yes"));
+        asker.doubt(
+            Check::BallotRepeated,
+            table.head.name.clone(),
+            text,
+            [advice],
+            Confirm { subject: "order", meaning: msg!("choice-yes") },
+        );
     }
 }

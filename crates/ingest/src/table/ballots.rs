@@ -237,19 +237,25 @@ fn reduce(table: &mut Table, columns: &[usize]) -> Result<(), Error> {
     };
     let blocks = table.scan(|(all, key): &mut (Vec<Reduced>, Vec<u8>), record, _| {
         all.resize_with(columns.len(), Reduced::default);
-        for (column, known) in columns.iter().zip(all).filter(|_| !is_skipped(record)) {
-            let cell = record.get(*column).unwrap_or_default().trim_ascii();
-            key.clear();
-            match table.roles[*column] {
-                Some(Role::Ballot) if known.len() < MAX_PATTERNS => key.extend(pattern(cell)),
-                Some(Role::Time) if cell.len() > 8 => key.extend(cell.iter().take_while(|byte| !b" T".contains(byte))),
-                Some(Role::Ballot | Role::Voter | Role::Time) => key.extend(cell.first().map(|_| b'0')),
-                _ if cell.iter().any(u8::is_ascii_digit) && !cell.contains(&b' ') => key.push(b'0'),
-                _ => key.extend(pattern(cell)),
-            }
-            match known.get_mut(&key[..]) {
-                Some((_, rows)) => *rows += 1,
-                None => drop(known.insert(key.clone(), (clean(cell), 1))),
+        if !is_skipped(record) {
+            for (column, known) in columns.iter().zip(all) {
+                let cell = record.get(*column).unwrap_or_default().trim_ascii();
+                key.clear();
+                match table.roles[*column] {
+                    Some(Role::Ballot) if known.len() < MAX_PATTERNS => key.extend(pattern(cell)),
+                    Some(Role::Time) if cell.len() > 8 => {
+                        key.extend(cell.iter().take_while(|byte| !b" T".contains(byte)));
+                    }
+                    Some(Role::Ballot | Role::Voter | Role::Time) => key.extend(cell.first().map(|_| b'0')),
+                    _ if cell.iter().any(u8::is_ascii_digit) && !cell.contains(&b' ') => key.push(b'0'),
+                    _ => key.extend(pattern(cell)),
+                }
+                match known.get_mut(&key[..]) {
+                    Some((_, rows)) => *rows += 1,
+                    None => {
+                        known.insert(key.clone(), (clean(cell), 1));
+                    }
+                }
             }
         }
     })?;

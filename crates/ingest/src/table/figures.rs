@@ -3,7 +3,7 @@
 use saylau_tally::count::Account;
 
 use super::Table;
-use super::head::{Row, parse_rows};
+use super::head::{TrimmedRow, parse_rows};
 use crate::dictionary::cells::{days, figure};
 use crate::dictionary::role::Role;
 use crate::dictionary::words;
@@ -23,7 +23,7 @@ pub(crate) fn sums(table: &Table, columns: &[usize]) -> Vec<u128> {
 }
 
 /// Returns the account and figure of a row outside the table that states a total.
-pub(crate) fn stated_total(row: &Row) -> Option<(Account, u64)> {
+pub(crate) fn stated_total(row: &TrimmedRow) -> Option<(Account, u64)> {
     let (label, cell) = match row.filled().collect::<Vec<_>>()[..] {
         [label, cell] => (label, cell),
         [line] => line.rsplit_once(':')?,
@@ -66,7 +66,7 @@ impl Table {
     /// Returns whether the oldest row of the sample comes first, or `None` if its rows are in no order of time.
     pub(crate) fn is_oldest_first(&self) -> Option<bool> {
         let Some(column) = self.column(Role::Time) else { return Some(true) };
-        let moment = |row: &Row| {
+        let moment = |row: &TrimmedRow| {
             let cell = row.cells.get(column)?;
             let mut time: Vec<u32> = cell
                 .split_once([' ', 'T'])

@@ -61,7 +61,9 @@ pub(crate) fn resolve_in(headers: &[String], width: usize, columns: &str) -> Res
         return Ok(vec![column]);
     }
     // A header may contain a comma itself.
-    if let Some(column) = by_header(columns).filter(|_| columns.trim().parse::<usize>().is_err()) {
+    if let Some(column) = by_header(columns)
+        && columns.trim().parse::<usize>().is_err()
+    {
         return Ok(vec![column]);
     }
     let mut found = Vec::new();

@@ -26,14 +26,14 @@ const SAMPLE_ROWS: usize = 200;
 
 /// A row with its trimmed cells.
 #[derive(Clone)]
-pub(crate) struct Row {
+pub(crate) struct TrimmedRow {
     pub line: u64,
     /// The offset of the row in its text.
     pub start: usize,
     pub cells: Vec<String>,
 }
 
-impl Row {
+impl TrimmedRow {
     /// Returns the cell in a column, or an empty one if the row ends before it.
     pub(crate) fn cell(&self, column: usize) -> &str {
         self.cells.get(column).map_or("", String::as_str)
@@ -45,11 +45,11 @@ impl Row {
 }
 
 /// Splits a text into rows, skipping empty lines.
-pub(crate) fn parse_rows(text: &[u8], delimiter: u8) -> impl Iterator<Item = Row> {
+pub(crate) fn parse_rows(text: &[u8], delimiter: u8) -> impl Iterator<Item = TrimmedRow> {
     let (mut records, mut record) = (Records::new(text, delimiter, 1), Record::default());
     std::iter::from_fn(move || {
         let place = records.next(&mut record)?;
-        Some(Row { line: place.line, start: place.start, cells: record.iter().map(clean).collect() })
+        Some(TrimmedRow { line: place.line, start: place.start, cells: record.iter().map(clean).collect() })
     })
 }
 
@@ -79,9 +79,9 @@ pub(crate) struct Head {
     /// Whether `text` is the whole text.
     pub is_whole: bool,
     /// The rows above the header.
-    pub titles: Vec<Row>,
+    pub titles: Vec<TrimmedRow>,
     /// The rows of the header; empty if there is none.
-    pub header: Vec<Row>,
+    pub header: Vec<TrimmedRow>,
     /// The line and offset at which the rows below the header begin.
     pub data: (u64, usize),
     /// The number of cells in a row.
@@ -90,7 +90,7 @@ pub(crate) struct Head {
 
 /// Returns the sheet that was read, if the file is a workbook.
 pub(crate) fn sheet_name(read_as: Option<&ReadAs>) -> Option<&str> {
-    read_as.filter(|_| is_workbook(read_as))?.part.as_deref()
+    if is_workbook(read_as) { read_as?.part.as_deref() } else { None }
 }
 
 /// Parses the name of an encoding.
@@ -121,7 +121,9 @@ impl Head {
         text.drain(..if has_byte_order_mark { BYTE_ORDER_MARK.len() } else { 0 });
         let line_end = if text.contains(&b'\n') { b'\n' } else { b'\r' };
         normalise_line_ends(&mut text);
-        text.truncate(memchr::memrchr(b'\n', &text).filter(|_| !is_whole).map_or(text.len(), |end| end + 1));
+        if !is_whole && let Some(end) = memchr::memrchr(b'\n', &text) {
+            text.truncate(end + 1);
+        }
 
         let sheet = sheet_name(read_as.as_ref());
         let unseen =
@@ -158,7 +160,7 @@ impl Head {
     /// Uses these `lines` as the header, or else detects it.
     pub(crate) fn set_header(&mut self, lines: Option<&RangeInclusive<u64>>) {
         let above = lines.map_or(0, |lines| usize::try_from(*lines.end()).unwrap_or(usize::MAX));
-        let mut rows: Vec<Row> =
+        let mut rows: Vec<TrimmedRow> =
             parse_rows(&self.text, self.opening.delimiter).take(above.saturating_add(SAMPLE_ROWS)).collect();
         let (width, _) = usual_width(rows.iter().filter(|row| row.filled().next().is_some()));
         let header = match lines {
@@ -197,14 +199,16 @@ impl Head {
     /// Returns the header of each column. Of several rows, it is the lowest filled cell, after the one above it if it
     /// would be ambiguous.
     pub(crate) fn headers(&self) -> Vec<String> {
-        let cell = |row: &Row, column: usize| row.cells.get(column).filter(|cell| !cell.is_empty()).cloned();
+        let cell = |row: &TrimmedRow, column: usize| row.cells.get(column).filter(|cell| !cell.is_empty()).cloned();
         let lowest: Vec<String> = (0..self.width)
             .map(|column| self.header.iter().rev().find_map(|row| cell(row, column)).unwrap_or_default())
             .collect();
         let [.., above, last] = &self.header[..] else { return lowest };
         let header = |(column, name): (usize, &String)| {
-            let group = (0..=column).rev().find_map(|left| cell(above, left)).filter(|_| cell(last, column).is_some());
-            match group.filter(|_| lowest.iter().filter(|other| *other == name).count() > 1) {
+            let group =
+                if cell(last, column).is_some() { (0..=column).rev().find_map(|left| cell(above, left)) } else { None };
+            let group = if lowest.iter().filter(|other| *other == name).count() > 1 { group } else { None };
+            match group {
                 Some(group) if words::header_role(name) == Some(crate::dictionary::role::Role::Votes) => group,
                 Some(group) => format!("{group} {name}"),
                 None => name.clone(),
@@ -236,13 +240,13 @@ impl Head {
 }
 
 /// Returns the most frequent number of cells, and how many rows have it.
-fn usual_width<'r>(rows: impl Iterator<Item = &'r Row>) -> (usize, usize) {
+fn usual_width<'r>(rows: impl Iterator<Item = &'r TrimmedRow>) -> (usize, usize) {
     let mut widths: BTreeMap<usize, usize> = BTreeMap::new();
     rows.for_each(|row| *widths.entry(row.cells.len()).or_default() += 1);
     widths.into_iter().max_by_key(|(_, rows)| *rows).unwrap_or_default()
 }
 
-fn is_labelled_figure(row: &Row) -> bool {
+fn is_labelled_figure(row: &TrimmedRow) -> bool {
     matches!(&row.cells[..], [label, cell] if label.contains(char::is_alphabetic) && figure(cell).is_some())
 }
 
@@ -263,7 +267,7 @@ fn separator(text: &[u8]) -> u8 {
     let lines = sample(b':');
     // `Ash,10:15` has a time of day, not a label.
     let is_labelled =
-        |row: &&Row| is_labelled_figure(row) && !(best.is_some() && row.cells[0].ends_with(char::is_numeric));
+        |row: &&TrimmedRow| is_labelled_figure(row) && !(best.is_some() && row.cells[0].ends_with(char::is_numeric));
     let labelled = lines.iter().filter(is_labelled).count();
     match best {
         _ if labelled > 1 && 2 * labelled >= lines.len() && best.is_none_or(|(rows, _)| labelled >= rows) => b':',
@@ -273,19 +277,19 @@ fn separator(text: &[u8]) -> u8 {
 }
 
 /// Returns the indices of the header's rows; empty at the first row of data if there is no header.
-fn find_header(rows: &[Row], width: usize) -> std::ops::Range<usize> {
+fn find_header(rows: &[TrimmedRow], width: usize) -> std::ops::Range<usize> {
     // A spreadsheet may save any number of empty columns.
     let is_used = |column: &usize| rows.iter().any(|row| !row.cell(*column).is_empty());
     let used = (0..width).filter(is_used).count();
-    let is_filled = |row: &Row| row.filled().count() >= used.div_ceil(2).max(width.min(2));
-    let has_number = |row: &Row| row.filled().any(is_numeric);
+    let is_filled = |row: &TrimmedRow| row.filled().count() >= used.div_ceil(2).max(width.min(2));
+    let has_number = |row: &TrimmedRow| row.filled().any(is_numeric);
     let recurs = |at: usize| {
         // A header that is repeated in full does not make its cells values.
         let below = || rows[at + 1..].iter().filter(|other| width == 1 || other.cells != rows[at].cells);
         let recurs = |(column, cell): (usize, &String)| !cell.is_empty() && below().any(|row| row.cell(column) == cell);
         rows[at].cells.iter().enumerate().any(recurs)
     };
-    let known = |row: &Row| {
+    let known = |row: &TrimmedRow| {
         let is_known = |cell: &&str| {
             words::match_header(cell).is_some_and(|(_, how)| how < Match::Part || width == 1)
                 || words::has_any(cell, &["name", "office"])
@@ -322,7 +326,7 @@ fn find_header(rows: &[Row], width: usize) -> std::ops::Range<usize> {
         return start..start + 2;
     }
     // The upper row of a header may be less than half filled.
-    let fills_gap = |above: &Row| {
+    let fills_gap = |above: &TrimmedRow| {
         above.cells.iter().zip(&rows[start].cells).any(|(upper, lower)| !upper.is_empty() && lower.is_empty())
     };
     let has_upper =

@@ -22,11 +22,10 @@ use saylau_sources::form::Marker;
 use saylau_sources::opening::explain;
 use saylau_sources::records::{Record, Records, normalise_line_ends};
 use saylau_sources::row_rules::{CellMatcher, Numbers};
-use saylau_tally::sort::CompactSort;
 
 use self::filter::RowFilter;
 use self::form::Form;
-use self::head::{Head, Row, clean};
+use self::head::{Head, TrimmedRow, clean};
 use self::rows::{Column, Rows};
 use crate::count::files::{Digests, Files};
 use crate::count::row_set::RowSet;
@@ -111,7 +110,7 @@ pub(crate) struct Table {
     /// The columns in which the user says that ballot numbers restart.
     pub within: Vec<usize>,
     /// The rows below the figures.
-    pub notes: Vec<Row>,
+    pub notes: Vec<TrimmedRow>,
 }
 
 impl Table {
@@ -171,7 +170,7 @@ impl Table {
         self.rows = rows;
         self.name_rows();
         let width = self.width();
-        let header = self.head.header.last().map(|header| &header.cells[..]).filter(|_| width > 1);
+        let header = if width > 1 { self.head.header.last().map(|header| &header.cells[..]) } else { None };
         let columns = &self.rows.columns[..width];
         let code_of = |(cell, column): (&String, &Column)| column.values.iter().position(|value| value == cell);
         let header: Option<Vec<usize>> = header
@@ -188,8 +187,11 @@ impl Table {
 
     /// Fills the columns of the file's name and folder.
     pub(crate) fn name_rows(&mut self) {
-        let sheet =
-            self.head.opening.sheet.as_ref().filter(|_| self.is_one_of_sheets).map(|sheet| sheet.trim().to_owned());
+        let sheet = if self.is_one_of_sheets {
+            self.head.opening.sheet.as_ref().map(|sheet| sheet.trim().to_owned())
+        } else {
+            None
+        };
         let name = sheet.or_else(|| FileCell::NAME.of(&self.stored_name).ok()).unwrap_or_default();
         let folder = self.head.path.parent().map_or_default(paths::file_name);
         self.rows.columns.truncate(self.width());
@@ -418,7 +420,7 @@ impl Table {
 
     /// Returns the file and line of the header.
     pub(crate) fn header_place(&self) -> String {
-        let lines = self.head.header_lines().filter(|_| !self.is_turned);
+        let lines = if self.is_turned { None } else { self.head.header_lines() };
         lines.map_or_else(|| self.name(), |(_, line)| self.head.at(line))
     }
 
@@ -480,7 +482,7 @@ impl Table {
             (first, state)
         };
         let mut states: Vec<(u64, T)> = std::iter::from_fn(read).fuse().par_bridge().map(scan).collect();
-        states.compact_sort_by_key(|(first, _)| *first);
+        states.sort_by_key(|(first, _)| *first);
         match failure {
             Some(error) => Err(explain(name, error)),
             None => Ok(states.into_iter().map(|(_, state)| state).collect()),

@@ -69,7 +69,12 @@ fn unreadable(path: &InputPath, error: &io::Error) -> Error {
     let siblings = path.store().at(folder).read_dir().unwrap_or_default();
     let siblings: Vec<String> = siblings.into_iter().filter_map(|(name, _)| name.into_string().ok()).collect();
     let name = file_name(path);
-    match nearest(&name, siblings.iter().map(String::as_str)).filter(|_| error.kind() == io::ErrorKind::NotFound) {
+    let similar = if error.kind() == io::ErrorKind::NotFound {
+        nearest(&name, siblings.iter().map(String::as_str))
+    } else {
+        None
+    };
+    match similar {
         Some(meant) => unreadable.help(msg!("hint-did-you-mean", meant)),
         None => unreadable,
     }

@@ -16,7 +16,7 @@ use saylau_tally::count::Account;
 use toml::Spanned;
 
 use super::filter::resolve;
-use super::head::{Head, Row, parse_rows};
+use super::head::{Head, TrimmedRow, parse_rows};
 use super::{RowKind, Shape, Table, ballots};
 use crate::count::inputs::Inputs;
 use crate::count::totals::rows::matches_any_pattern;
@@ -34,8 +34,8 @@ pub(crate) fn open(
     input: Input,
 ) -> Result<Vec<Table>, Error> {
     let (inputs, mut tables) = (Inputs::new(input.folder, file, settings, input.options)?, Vec::new());
-    for (own, usages) in inputs.files.iter().zip(inputs.usage_ranges()) {
-        let sources = usages.map(|usage| &settings.sources[inputs.usages[usage].source]);
+    for (own, range) in inputs.files.iter().zip(inputs.source_file_ranges()) {
+        let sources = range.map(|index| &settings.sources[inputs.source_files[index].source]);
         let sources: Vec<_> = sources.filter(|source| source.purpose != Purpose::Check && is_plain(source)).collect();
         let Some(first) = sources.first() else { continue };
         let mut head =
@@ -73,7 +73,7 @@ pub(crate) fn open(
 /// Returns `true` if a source reads its file as one table with a row for each ballot, choice or station.
 fn is_plain(source: &SourceSettings) -> bool {
     match &source.layout {
-        Layout::Described(own) => {
+        Layout::Totals(own) => {
             !(own.turned || own.each.is_some() || own.tables.is_some() || own.stations.is_some() || source.is_result)
         }
         Layout::Cvr { .. } => source.ballots.form.is_some(),
@@ -134,7 +134,7 @@ impl Table {
         };
         self.shape = Some(Shape::Ballots);
         match &source.layout {
-            Layout::Described(description) => {
+            Layout::Totals(description) => {
                 self.shape = Some(if description.choice.is_empty() { Shape::Wide } else { Shape::Long });
                 self.numbers = source.rules.numbers;
                 add(Role::Choice, &mut description.choice.iter());
@@ -241,7 +241,7 @@ impl Table {
             self.last_line = (last < u64::MAX).then_some(last);
             if has_notes {
                 self.notes = (end..self.rows.len())
-                    .map(|row| Row { line: self.rows.lines.at(row), start: 0, cells: self.row_cells(row) })
+                    .map(|row| TrimmedRow { line: self.rows.lines.at(row), start: 0, cells: self.row_cells(row) })
                     .collect();
             }
             self.update_counted();

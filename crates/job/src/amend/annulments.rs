@@ -17,7 +17,7 @@ use super::Editor;
 use super::format::{key, plain};
 use crate::contests::{counted_stations, first_round_id, is_second_round};
 use crate::names::{matches_name, names_match};
-use crate::request::{ask, missing_date_error, option_error};
+use crate::options::request::{ask, missing_date_error, option_error};
 
 /// The value of `--annul-in` that selects every contest.
 const ALL: &str = "all";
@@ -186,9 +186,10 @@ fn places<'l>(loaded: &'l Loaded, contest: &'l Contest, area: Area) -> Vec<Targe
     let stations: BTreeSet<_> = stations.map(|(station, _, constituency)| (station, constituency)).collect();
     let stations = Vec::from_iter(stations);
     let namesakes = stations.chunk_by(|a, b| a.0 == b.0).flat_map(|namesakes| {
-        namesakes
-            .iter()
-            .map(|(station, within)| Target { within: within.filter(|_| namesakes.len() > 1), ..target(area, station) })
+        namesakes.iter().map(|(station, within)| Target {
+            within: if namesakes.len() > 1 { *within } else { None },
+            ..target(area, station)
+        })
     });
     namesakes.collect()
 }

@@ -16,7 +16,7 @@ use super::Editor;
 use super::format::plain;
 use crate::contests::{all_papers, is_second_round, option_name};
 use crate::names::{area_key, can_be_id, quoted_names};
-use crate::request::{ask, missing_date_error};
+use crate::options::request::{ask, missing_date_error};
 use crate::side_tables::SideTable;
 use crate::side_tables::candidates::{Candidate, CandidateIndex};
 use crate::side_tables::facts::{Facts, Withdrawal};
@@ -123,7 +123,7 @@ fn reject_individual_candidates(contest: &Contest, listed: &[Candidate], file: &
     }
     let constituency = |option: &BallotOption| {
         let listed_in = by_name.get(&fold(option_name(option)))?;
-        listed_in.first().copied().flatten().filter(|_| listed_in.len() == 1)
+        if listed_in.len() == 1 { listed_in.first().copied().flatten() } else { None }
     };
     let constituencies: BTreeSet<&str> = paper.options.iter().filter_map(constituency).collect();
     if constituencies.len() < 2 {

@@ -14,7 +14,7 @@ use saylau_tally::text::{Id, Language};
 use super::Editor;
 use crate::contests::{is_divided, is_second_round};
 use crate::names::{match_key, names_match, quoted_names};
-use crate::request::{FIGURES, option_error};
+use crate::options::request::{FIGURES, option_error};
 use crate::side_tables::SideTable;
 
 const PLACES: [&str; 3] = ["region", "constituency", "station"];
@@ -131,9 +131,8 @@ impl Editor<'_> {
         let respell = |(key, name): (&&'static str, &String)| {
             // The Senate's regions are its constituencies, and in a table of regions each region is counted as a
             // station.
-            let mut keys = [*key]
-                .into_iter()
-                .chain(PLACES.into_iter().filter(|_| spellings[key].len() < 2 && row.places.len() == 1));
+            let is_anywhere = spellings[key].len() < 2 && row.places.len() == 1;
+            let mut keys = [*key].into_iter().chain(if is_anywhere { &PLACES[..] } else { &[] }.iter().copied());
             let found = keys.find_map(|key| Some((key, spellings[key].get(&match_key(name))?)));
             let (key, name) = found.unwrap_or((key, name));
             (key, name.clone())

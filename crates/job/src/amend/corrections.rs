@@ -10,12 +10,13 @@ use saylau_sources::error::{Error, ErrorKind};
 use saylau_tally::count::Account;
 use saylau_tally::election::{Contest, Election};
 use saylau_tally::finding::Code;
+use saylau_tally::iter::single;
 use saylau_tally::text::{Language, escape_cell, unescape_cell};
 
-use super::{Editor, single};
+use super::Editor;
 use crate::contests::{all_options, first_round_id, is_nationwide, is_second_round};
 use crate::error::{bare_message, help_message};
-use crate::history::in_memory_file;
+use crate::folder::history::in_memory_file;
 use crate::names::{matches_name, names_match, quoted_names};
 use crate::plan::find_file;
 use crate::setup::to_csv;
@@ -97,7 +98,8 @@ impl Editor<'_> {
         section.unreadable_cells |= corrects_cell;
         self.count_corrected().map_err(|error| {
             let row = error.line().and_then(|line| new.get(line.checked_sub(first_new_line)?));
-            match row.filter(|_| error.file() == name) {
+            let row = if error.file() == name { row } else { None };
+            match row {
                 Some(row) => map_to_user_row(&table, row, &error).into(),
                 None => ImportError::from(error),
             }
@@ -148,7 +150,10 @@ impl Editor<'_> {
         let mut annulled = self.loaded.election.contests.iter().flat_map(Contest::annulled_stations);
         let has_any = self.loaded.corrections.as_ref().is_some_and(|stored| !stored.is_empty())
             || annulled.any(|station| !station.corrections.is_empty());
-        let Some(path) = find_file(&self.plan.files, name).filter(|_| has_any) else { return Ok(Vec::new()) };
+        if !has_any {
+            return Ok(Vec::new());
+        }
+        let Some(path) = find_file(&self.plan.files, name) else { return Ok(Vec::new()) };
         Ok(parse_rows(&SideTable::read_as(path, None)?, &self.loaded.election)?)
     }
 }
@@ -160,12 +165,14 @@ fn parse_rows(table: &SideTable, election: &Election) -> Result<Vec<CorrectionRo
     let row = |(index, written): (usize, &Vec<String>)| {
         let mut cells = columns.map(|column| column.map_or_default(|column| written[column].clone()));
         // With slashes, the month may come first.
-        let day = words::days(&cells[DATE]).first().copied().filter(|_| !cells[DATE].contains('/'));
+        let day = if cells[DATE].contains('/') { None } else { words::days(&cells[DATE]).first().copied() };
         if let Some(day) = day {
             cells[DATE] = day.to_string();
         }
         let is_option = election.contests.iter().any(|contest| has_option(contest, &cells[FIGURE]));
-        if let Some(account) = parse_account(&cells[FIGURE]).filter(|_| !is_option) {
+        if let Some(account) = parse_account(&cells[FIGURE])
+            && !is_option
+        {
             account.name().clone_into(&mut cells[FIGURE]);
         }
         if let Some(contest) = find_contest(&cells, election, is_option, are_rounds) {
@@ -241,7 +248,7 @@ fn find_contest<'e>(
     });
     let exact = election.contests.iter().find(|contest| !are_rounds && contest.id.as_str() == cell);
     // If there is only one contest, use it: the count reports the row's other errors more precisely.
-    let only = election.contests.first().filter(|_| cell.is_empty() && election.contests.len() == 1);
+    let only = if cell.is_empty() && election.contests.len() == 1 { election.contests.first() } else { None };
     exact.or(only).or_else(|| single(matching))
 }
 

@@ -13,7 +13,7 @@ use super::Editor;
 use super::format::plain;
 use crate::contests::{all_papers, is_second_round, option_name};
 use crate::names::{names_match, quoted_names, visible};
-use crate::request::{Decisions, Purpose, option_error};
+use crate::options::request::{Decisions, Purpose, option_error};
 
 /// One `--lot` or `--ruling`.
 #[derive(Clone, Copy)]
@@ -79,7 +79,7 @@ impl Editor<'_> {
             let mut chosen: Vec<Id> = Vec::new();
             answers.retain(|other| {
                 let id = other.find_in(&question.among, election).filter(|id| !chosen.contains(id));
-                let id = id.filter(|_| other.by == answer.by && (chosen.len() as u64) < question.choose);
+                let id = if other.by == answer.by && (chosen.len() as u64) < question.choose { id } else { None };
                 chosen.extend(id.cloned());
                 id.is_none()
             });

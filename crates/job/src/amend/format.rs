@@ -79,7 +79,7 @@ impl ElectionEdits for ElectionFormat {
 
     fn count_missing_as_zero(&mut self, contest: &Id, was_asked: bool) {
         for source in self.sources(contest) {
-            if let SourceFormat::Described(source) = source
+            if let SourceFormat::Totals(source) = source
                 && (was_asked || source.get_ref().empty_votes != Some(EmptyVotes::Ask))
             {
                 source.get_mut().empty_votes = Some(EmptyVotes::Zero);

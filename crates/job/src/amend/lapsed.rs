@@ -17,8 +17,8 @@ use toml::Spanned;
 use super::Editor;
 use super::format::{ElectionEdits, is};
 use crate::contests::{is_divided, is_second_round};
+use crate::options::request::Request;
 use crate::plan::Plan;
-use crate::request::Request;
 
 /// Returns the `[[notice]]` table that replaces a decision whose question no longer arises.
 pub fn lapse_warning(decision: &RecordedDecision, election: &Election) -> String {

@@ -11,7 +11,7 @@ use saylau_tally::rules::CustomRule;
 use super::Editor;
 use crate::contests::{all_options, option_name};
 use crate::names::names_match;
-use crate::request::option_error;
+use crate::options::request::option_error;
 
 impl Editor<'_> {
     /// Applies `--others` to the first rounds or, if `runoffs` is set, to the runoffs that have the name. It is an
@@ -81,9 +81,11 @@ fn find_option<'c>(contest: &'c Contest, given: &str) -> Option<&'c BallotOption
 
 /// Returns the write-in option if `given` is one of the labels that ballot readers count as a write-in.
 fn write_in_option<'c>(contest: &'c Contest, given: &str) -> Option<&'c BallotOption> {
-    all_options(contest)
-        .find(|option| option.role == Role::WriteIn)
-        .filter(|_| words::option_role(given) == Role::WriteIn)
+    if words::option_role(given) == Role::WriteIn {
+        all_options(contest).find(|option| option.role == Role::WriteIn)
+    } else {
+        None
+    }
 }
 
 fn unknown_name_error(argument: &Argument, given: &str, contests: &[Contest]) -> ImportError {

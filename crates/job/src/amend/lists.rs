@@ -8,13 +8,12 @@ use saylau_manifest::manifest::unspanned;
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_tally::election::{BallotOption, Constituency, Contest, Role};
 use saylau_tally::law::deputies::{PartyList, Seating};
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::is_control;
 
 use super::Editor;
 use crate::contests::option_name;
 use crate::names::{match_key, matches_name, quoted_names};
-use crate::request::option_error;
+use crate::options::request::option_error;
 use crate::side_tables::{SideTable, is_marked};
 
 /// A list on a ballot paper.
@@ -106,7 +105,7 @@ impl ListsTable {
         }
         let position = |row: &usize| words::figure(&self.source.rows[*row][self.position]);
         for rows in lists.values_mut() {
-            rows.compact_sort_by_key(position);
+            rows.sort_by_key(position);
             // A gap may be a lost row, which would give the seat to the next candidate.
             if let Some((row, due)) = rows.iter().zip(1_u64..).find(|(row, due)| position(row) != Some(*due)) {
                 let error = self.row_error(*row, msg!("list-position-expected", due));

@@ -41,8 +41,8 @@ use saylau_tally::text::Id;
 
 use self::format::{ElectionEdits, extend_unique};
 use crate::election_folder::TOML;
+use crate::options::request::{Request, option_error};
 use crate::plan::Plan;
-use crate::request::{Request, option_error};
 
 /// An election being amended: its plan, the editable `election.toml` and the latest count.
 pub(crate) struct Editor<'r> {
@@ -241,9 +241,4 @@ fn canonical(path: &InputPath) -> InputPath {
 
 pub(crate) fn is_same_file(left: &InputPath, right: &InputPath) -> bool {
     canonical(left) == canonical(right)
-}
-
-/// Returns the only item of `items`, or `None` if there are none or several.
-fn single<T>(mut items: impl Iterator<Item = T>) -> Option<T> {
-    items.next().filter(|_| items.next().is_none())
 }

@@ -6,7 +6,7 @@ use saylau_tally::text::{Language, is_control};
 
 use super::Editor;
 use super::format::plain;
-use crate::request::option_error;
+use crate::options::request::option_error;
 
 impl Editor<'_> {
     pub(super) fn apply_part(&mut self) -> Result<(), ImportError> {

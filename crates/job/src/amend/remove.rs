@@ -18,7 +18,7 @@ use super::Editor;
 use super::format::{ElectionEdits, is};
 use crate::contests::{counted_stations, is_second_round};
 use crate::names::quoted_names;
-use crate::request::{Decisions, option_error};
+use crate::options::request::{Decisions, option_error};
 
 impl Editor<'_> {
     pub(super) fn apply_removals(&mut self) -> Result<(), ImportError> {

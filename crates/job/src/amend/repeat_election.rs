@@ -16,8 +16,8 @@ use saylau_tally::mapping::Meaning;
 use super::Editor;
 use super::format::ElectionEdits;
 use crate::contests::is_divided;
-use crate::request::{ask, missing_date_error, option_error};
-use crate::signed_results::verified_record;
+use crate::lower_results::search::verified_record;
+use crate::options::request::{ask, missing_date_error, option_error};
 
 impl Editor<'_> {
     /// Applies `--completes` and `--by-election`.

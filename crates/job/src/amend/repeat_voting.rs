@@ -15,8 +15,8 @@ use super::Editor;
 use super::format::is;
 use crate::contests::counted_stations;
 use crate::names::quoted_names;
+use crate::options::request::option_error;
 use crate::pipes::buffer_pipes;
-use crate::request::option_error;
 
 const OPTION: &str = "--repeat-voting";
 

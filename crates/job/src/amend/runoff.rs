@@ -12,6 +12,7 @@ use saylau_manifest::manifest::{
 };
 use saylau_sources::nearest::nearest;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role, Round};
+use saylau_tally::iter::single;
 use saylau_tally::outcome::Outcome;
 use saylau_tally::rules::CustomRule;
 use saylau_tally::text::Id;
@@ -21,14 +22,14 @@ use toml::Spanned;
 use super::format::{ElectionEdits, is, key};
 use super::late::Addition;
 use super::withdrawals::withdrawn_option;
-use super::{Editor, has_gaps, single};
+use super::{Editor, has_gaps};
 use crate::contests::{
     all_options, constituency_names, contests_share_candidates, counted_stations, has_all_candidates, is_divided,
     is_nationwide, is_second_round, option_name, runoffs_of, shares_candidates, unused_contest_id,
 };
 use crate::names::{area_key, names_match, quoted_names};
+use crate::options::request::{ask, option_error, other_spelling_answer};
 use crate::plan::Plan;
-use crate::request::{ask, option_error, other_spelling_answer};
 
 /// The subfolder of the election folder that holds the files of the second round.
 const FOLDER: &str = "second-round";
@@ -309,7 +310,7 @@ impl Editor<'_> {
         // A table may keep a column of zeros for candidates who did not reach the runoff.
         let fits = unexpected.iter().all(|option| !self.has_votes(contest, place, &option.id))
             && missing.is_empty() != unexpected.is_empty();
-        let Some(mut second) = second.filter(|_| fits).cloned() else {
+        let (true, Some(mut second)) = (fits, second.cloned()) else {
             let question = msg!(
                 "ask-who-withdrew",
                 expected = names(&only_in(expected, &[])),

@@ -18,7 +18,7 @@ use super::Editor;
 use super::format::key;
 use crate::contests::{is_divided, is_nationwide, is_second_round};
 use crate::names::{area_key, quoted_names, visible};
-use crate::request::{Voters, option_error};
+use crate::options::request::{Voters, option_error};
 use crate::side_tables::SideTable;
 
 /// The maximum number of places that a message lists.
@@ -103,22 +103,29 @@ impl Editor<'_> {
             let has_regions = count.stations.iter().all(|station| station.region.is_some());
             // The list vote may be a single total, while the constituency vote has stations.
             let has_stations = |_: &&Vec<usize>| count.stations.len() > 1 || contests.len() == 1 || !is_whole;
-            let area = area.filter(|_| !is_nationwide(contest));
-            entitled.push(match (by_station.as_ref().filter(has_stations), area, region.filter(|_| has_regions)) {
-                (Some(columns), ..) => voters_by_constituency(&table, columns, contest, count, |station| {
-                    table::name_suffix(station, columns.len())
-                })?,
-                (_, Some(index), _) => {
-                    voters_by_constituency(&table, &[index], contest, count, |station| station.constituency.as_str())?
-                }
-                (.., Some(index)) => voters_by_constituency(&table, &[index], contest, count, |station| {
-                    station.region.as_ref().map_or("", Id::as_str)
-                })?,
-                _ if is_whole && table.applies_to_whole(contest, count, contests.len()) => {
-                    BTreeMap::from([(contest.constituencies[0].id.clone(), table.sum())])
-                }
-                _ => return Err(table.source.error(msg!("voters-places-unmatched"), msg!("hint-spell-places")).into()),
-            });
+            let area = if is_nationwide(contest) { None } else { area };
+            entitled.push(
+                match (by_station.as_ref().filter(has_stations), area, if has_regions { region } else { None }) {
+                    (Some(columns), ..) => voters_by_constituency(&table, columns, contest, count, |station| {
+                        table::name_suffix(station, columns.len())
+                    })?,
+                    (_, Some(index), _) => voters_by_constituency(&table, &[index], contest, count, |station| {
+                        station.constituency.as_str()
+                    })?,
+                    (.., Some(index)) => voters_by_constituency(&table, &[index], contest, count, |station| {
+                        station.region.as_ref().map_or("", Id::as_str)
+                    })?,
+                    _ if is_whole && table.applies_to_whole(contest, count, contests.len()) => {
+                        BTreeMap::from([(contest.constituencies[0].id.clone(), table.sum())])
+                    }
+                    _ => {
+                        return Err(table
+                            .source
+                            .error(msg!("voters-places-unmatched"), msg!("hint-spell-places"))
+                            .into());
+                    }
+                },
+            );
         }
         Ok(entitled)
     }

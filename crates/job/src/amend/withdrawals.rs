@@ -7,15 +7,16 @@ use saylau_ingest::Check;
 use saylau_ingest::import::{Answer, Argument, ImportError};
 use saylau_manifest::manifest::DroppedOutFormat;
 use saylau_tally::election::{BallotOption, Constituency, Contest};
+use saylau_tally::iter::single;
 use saylau_tally::outcome::Outcome;
 use saylau_tally::text::Id;
 
+use super::Editor;
 use super::format::{extend_unique, key};
 use super::runoff::{has_dropped_out, may_have_runoff, runoff_in};
-use super::{Editor, single};
 use crate::contests::{has_name, option_name};
 use crate::names::{names_match, quoted_names};
-use crate::request::{ask, option_error};
+use crate::options::request::{ask, option_error};
 use crate::side_tables::candidates::Candidate;
 
 /// A candidate of a first round that can have a runoff.
@@ -91,7 +92,9 @@ impl Editor<'_> {
 
     fn named_by_option<'c>(&mut self, value: &str, contests: &'c [Contest]) -> Result<Runner<'c>, ImportError> {
         let (option, mut named) = (format!("--withdrawn {}", shell_word(value)), find_runners(contests, value));
-        if let Some((place, name)) = value.split_once('=').filter(|_| named.is_empty()) {
+        if let Some((place, name)) = value.split_once('=')
+            && named.is_empty()
+        {
             named = find_runners(contests, name);
             named.retain(|runner| runner.stands_in(place));
         }

@@ -7,11 +7,11 @@ use jiff::civil::Date;
 use saylau_i18n::message::ToMessage;
 use saylau_ingest::source;
 use saylau_manifest::{ElectionFile, LowerCommission};
-use saylau_record::below::{Below, Given, differs};
 use saylau_record::difference::difference;
+use saylau_record::lower_commissions::{Given, LowerResult, differs};
 use saylau_record::record::Record;
-use saylau_record::signatures::{FOLDER, SignatureFiles};
-use saylau_record::signers::commission_sha256;
+use saylau_record::signing::signatures::{FOLDER, SignatureFiles};
+use saylau_record::signing::signers::commission_sha256;
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::{Bytes, Folder};
 use saylau_tally::election::Contest;
@@ -76,7 +76,7 @@ impl ResultFiles {
     ///
     /// Returns a finding if the file is not a readable record.
     pub(crate) fn read(self) -> Result<PartResult, Box<Finding>> {
-        Ok(PartResult { record: Below::read(&self.path, &self.record.content)?, files: self })
+        Ok(PartResult { record: LowerResult::read(&self.path, &self.record.content)?, files: self })
     }
 }
 
@@ -128,7 +128,7 @@ impl PartResult {
     ///
     /// Returns a finding if the record's members or keys differ from the published ones, or if the result lacks the
     /// required signatures, has been modified, is not final or has merged station rows.
-    pub(crate) fn check(&self, published: &LowerCommission) -> Result<Below, Box<Finding>> {
+    pub(crate) fn check(&self, published: &LowerCommission) -> Result<LowerResult, Box<Finding>> {
         let (code, recorded) = (Code::BelowOtherCommission, self.record.commission.as_ref());
         let members = recorded.map_or(&[][..], |recorded| &recorded.members);
         if members.len() != published.members {
@@ -142,7 +142,7 @@ impl PartResult {
             return Err(self.mismatch(code, "commission.members.key", missing, unexpected));
         }
         let digest = recorded.and_then(|recorded| commission_sha256(recorded).ok()).unwrap_or_default();
-        Below::from_record(&self.files.to_given(&digest), &self.record)
+        LowerResult::from_record(&self.files.to_given(&digest), &self.record)
     }
 
     pub(super) fn mismatch(

@@ -1,17 +1,18 @@
 //! Verifies the signed results of lower commissions, so that their station rows can be counted like protocols.
 
-mod acts;
+pub(crate) mod decisions;
 mod files;
 mod papers;
 mod parts;
+pub(crate) mod search;
 
 use std::ops::Range;
 
 use saylau_ingest::Options;
 use saylau_ingest::lower_commissions::Signed;
-use saylau_manifest::{BelowSettings, Constituencies, ElectionFile, Settings, SourceSettings};
-use saylau_record::below::Below;
-use saylau_record::results_csv::heading;
+use saylau_manifest::{Constituencies, ElectionFile, LowerResultSettings, Settings, SourceSettings};
+use saylau_record::lower_commissions::LowerResult;
+use saylau_record::tables::results_csv::heading;
 use saylau_sources::error::Error;
 use saylau_sources::folder::Folder;
 use saylau_tally::election::{BallotOption, Constituency, Election};
@@ -46,27 +47,28 @@ fn import_results(
     sources: &mut Vec<Source>,
 ) -> Result<Vec<Finding>, Error> {
     let (mut counted, mut spans, mut findings) = (Vec::new(), Vec::new(), Vec::new());
-    for BelowSettings { result, commission } in &settings.below {
+    for LowerResultSettings { result, commission } in &settings.below {
         let files = ResultFiles::open_named(folder, file, result, sources)?;
         let mut annulments = Vec::new();
-        let expected = |below: &Election| {
-            let part = below.part.as_ref().map_or(result.get_ref().as_str(), |part| part.get(Language::English));
-            for (index, contest) in below.contests.iter().enumerate() {
-                annulments
-                    .extend(contest.annulments.iter().map(|annulment| (index, acts::attributed_to(part, annulment))));
+        let expected = |lower: &Election| {
+            let part = lower.part.as_ref().map_or(result.get_ref().as_str(), |part| part.get(Language::English));
+            for (index, contest) in lower.contests.iter().enumerate() {
+                annulments.extend(
+                    contest.annulments.iter().map(|annulment| (index, decisions::attributed_to(part, annulment))),
+                );
             }
-            expected_definition(settings, below)
+            expected_definition(settings, lower)
         };
-        match Below::new(&files.to_given(commission), expected) {
-            Ok(below) => {
-                counted.push(below);
+        match LowerResult::new(&files.to_given(commission), expected) {
+            Ok(lower) => {
+                counted.push(lower);
                 spans.push((result.span(), annulments));
             }
             Err(finding) => findings.push(finding.at(file.place(result.span()))),
         }
     }
     for (index, (span, annulments)) in spans.into_iter().enumerate() {
-        if let Some(finding) = Below::beside(&counted, index) {
+        if let Some(finding) = LowerResult::beside(&counted, index) {
             findings.push(finding.at(file.place(span)));
         } else {
             let contests = settings.election.contests.iter().zip(&settings.contests);
@@ -83,17 +85,17 @@ fn import_results(
 }
 
 /// Returns the election definition that a lower-level result must match. This is the current definition, except that
-/// unlisted constituencies are taken from `below`.
-fn expected_definition(settings: &Settings, below: &Election) -> Election {
+/// unlisted constituencies are taken from `lower`.
+fn expected_definition(settings: &Settings, lower: &Election) -> Election {
     let mut contests = settings.election.contests.clone();
     for (contest, contest_settings) in contests.iter_mut().zip(&settings.contests) {
-        if let Some(theirs) = below.contest(&contest.id) {
+        if let Some(theirs) = lower.contest(&contest.id) {
             // These decide the outcome of the whole, and do not change the figures of a part.
             (contest.quorum, contest.lists) = (theirs.quorum, theirs.lists.clone());
             contest.annulments.clone_from(&theirs.annulments);
         }
         if contest_settings.constituencies == Constituencies::AsFound {
-            let found = below.contest(&contest.id).into_iter().flat_map(|contest| &contest.constituencies);
+            let found = lower.contest(&contest.id).into_iter().flat_map(|contest| &contest.constituencies);
             let found = found.map(|constituency| Constituency {
                 options: contest_settings.shared.clone().into(),
                 ..constituency.clone()
@@ -102,17 +104,17 @@ fn expected_definition(settings: &Settings, below: &Election) -> Election {
         }
     }
     let Election { id, date, .. } = &settings.election;
-    Election { id: id.clone(), date: *date, contests, ..below.clone() }
+    Election { id: id.clone(), date: *date, contests, ..lower.clone() }
 }
 
 /// Builds source settings that read the station rows of a result's `results.csv` as protocols. `span` locates the
 /// result in `election.toml`.
 fn results_csv_source<'o>(
-    below: &Below,
+    lower: &LowerResult,
     span: Range<usize>,
     options: impl IntoIterator<Item = &'o BallotOption>,
 ) -> SourceSettings {
     let options = options.into_iter().map(|option| (option.id.to_string(), heading(&option.id)));
-    let file = Spanned::new(span, format!("{}/results.csv", below.path));
-    SourceSettings::from_result(&file, (!below.is_paired).then_some(options))
+    let file = Spanned::new(span, format!("{}/results.csv", lower.path));
+    SourceSettings::from_result(&file, (!lower.is_paired).then_some(options))
 }

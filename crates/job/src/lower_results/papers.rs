@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use saylau_i18n::message::msg;
 use saylau_ingest::lower_commissions::Paper;
 use saylau_manifest::{PartSettings, Settings};
-use saylau_record::option_columns::OptionColumns;
+use saylau_record::tables::option_columns::OptionColumns;
 use saylau_tally::count::Account;
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Role};
 use saylau_tally::finding::{Code, Finding};

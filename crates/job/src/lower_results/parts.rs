@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use rayon::prelude::*;
 use saylau_ingest::lower_commissions::{Paper, Part, Signed, finding};
 use saylau_manifest::{ElectionFile, LowerCommission, PartSettings, Settings};
-use saylau_record::below::Below;
+use saylau_record::lower_commissions::LowerResult;
 use saylau_record::record::Record;
 use saylau_sources::error::Error;
 use saylau_sources::folder::Folder;
@@ -16,17 +16,17 @@ use saylau_tally::outcome::Value;
 use saylau_tally::parts::Parts;
 use saylau_tally::text::Id;
 
-use super::{ResultFiles, acts, papers, results_csv_source};
+use super::{ResultFiles, decisions, papers, results_csv_source};
 use crate::contests::is_nationwide;
 
 /// A verified part, with the data needed to choose among several results.
 struct VerifiedPart<'f> {
     part: Part<'f>,
-    below: Below,
+    lower: LowerResult,
     /// The codes of the result's warnings and accepted errors.
     warning_codes: Vec<String>,
     /// The commission's corrections and accepted findings.
-    acts: Parts,
+    decisions: Parts,
     /// The commission's annulments, each with the index of its contest.
     annulments: Vec<(usize, Annulment)>,
 }
@@ -36,7 +36,7 @@ pub(super) fn import<'f>(
     folder: &Folder,
     file: &'f ElectionFile,
     settings: &mut Settings,
-    Signed { parts, acts, sources, findings }: &mut Signed<'f>,
+    Signed { parts, carried: decisions, sources, findings }: &mut Signed<'f>,
 ) -> Result<(), Error> {
     let (commissions, part_settings) = (&file.extra().lower_commissions, &file.extra().parts);
     let files = part_settings.iter().map(|part| ResultFiles::open_named(folder, file, &part.result, sources));
@@ -49,8 +49,8 @@ pub(super) fn import<'f>(
             Err(finding) => findings.push(*finding),
         }
     }
-    let all: Vec<Below> = signed.iter().map(|part| part.below.clone()).collect();
-    let rejections = (0..all.len()).map(|index| Below::beside(&all, index)).collect();
+    let all: Vec<LowerResult> = signed.iter().map(|part| part.lower.clone()).collect();
+    let rejections = (0..all.len()).map(|index| LowerResult::beside(&all, index)).collect();
     remove_rejected(&mut signed, rejections, findings);
     let rejections = signed.iter().map(|part| part.find_conflict(&signed)).collect();
     remove_rejected(&mut signed, rejections, findings);
@@ -59,13 +59,13 @@ pub(super) fn import<'f>(
     sum_eligible_voters(&signed, &mut settings.election);
     for entry in signed {
         findings.extend(entry.findings(&settings.election));
-        let rows = results_csv_source(&entry.below, entry.part.settings.result.span(), []);
+        let rows = results_csv_source(&entry.lower, entry.part.settings.result.span(), []);
         for (contest, annulment) in entry.annulments {
             settings.election.contests[contest].annulments.push(annulment);
         }
-        acts.corrections.extend(entry.acts.corrections);
-        acts.acceptances.extend(entry.acts.acceptances);
-        acts.not_stations.extend(entry.acts.not_stations);
+        decisions.corrections.extend(entry.decisions.corrections);
+        decisions.acceptances.extend(entry.decisions.acceptances);
+        decisions.not_stations.extend(entry.decisions.not_stations);
         parts.insert(settings.sources.len(), entry.part);
         settings.sources.push(rows);
     }
@@ -91,18 +91,18 @@ impl<'f> VerifiedPart<'f> {
         let commission = commissions.iter().find(|candidate| Some(candidate.part.as_str()) == name);
         let commission = commission.ok_or_else(|| papers::unknown_value(&received, "part", name.unwrap_or("–")))?;
         let record = &received.record;
-        let below = received.check(commission)?;
-        let below = if settings.flags.allows_named_edition { below } else { below.under_law_in_force(record)? };
+        let lower = received.check(commission)?;
+        let lower = if settings.flags.allows_named_edition { lower } else { lower.under_law_in_force(record)? };
         let papers = papers::match_papers(&received, settings, combined)?;
-        let acts = if settings.flags.carries_acts {
-            acts::collect(commission.part.as_str(), record, &papers, &combined.election)
+        let decisions = if settings.flags.carries_decisions {
+            decisions::collect(commission.part.as_str(), record, &papers, &combined.election)
         } else {
             Parts::default()
         };
-        let annulments = acts::annulments(commission, settings, record, &papers, &combined.election);
+        let annulments = decisions::annulments(commission, settings, record, &papers, &combined.election);
         let results_sha256 = received.results_sha256().to_owned();
-        let part = Part { commission, settings, record_sha256: below.sha256.clone(), results_sha256, papers };
-        Ok(Self { part, below, warning_codes: warning_codes(record), acts, annulments })
+        let part = Part { commission, settings, record_sha256: lower.sha256.clone(), results_sha256, papers };
+        Ok(Self { part, lower, warning_codes: warning_codes(record), decisions, annulments })
     }
 
     /// Returns a finding if another result of the same part covers one of the same ballot papers. There is no way to
@@ -115,10 +115,10 @@ impl<'f> VerifiedPart<'f> {
                 .any(|other| (other.contest, other.constituency) == (paper.contest, paper.constituency))
         };
         let mut others = all.iter().filter(|other| {
-            other.part.commission.part == self.part.commission.part && other.below.sha256 != self.below.sha256
+            other.part.commission.part == self.part.commission.part && other.lower.sha256 != self.lower.sha256
         });
         let mut paths =
-            [self, others.find(|other| other.part.papers.iter().any(is_shared))?].map(|part| part.below.path.clone());
+            [self, others.find(|other| other.part.papers.iter().any(is_shared))?].map(|part| part.lower.path.clone());
         paths.sort();
         let [result, other] = paths.map(Value::Text);
         Some(

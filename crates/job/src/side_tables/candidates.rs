@@ -3,14 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_i18n::message::msg;
-use saylau_ingest::import::words;
-use saylau_ingest::import::{self, ImportError, Role};
+use saylau_ingest::import::{self, ImportError, Role, words};
 use saylau_sources::error::Error;
 
 use super::SideTable;
 use super::facts::{FactColumns, Facts, Withdrawal};
 use crate::names::{area_key, match_key, visible};
-use crate::request::Request;
+use crate::options::request::Request;
 
 /// A candidate or party list from the table of candidates.
 #[derive(Clone)]
@@ -111,7 +110,10 @@ impl SideTable {
             codes.entry((&candidate.constituency, &candidate.name)).or_default().insert(&candidate.code);
         }
         let is_ambiguous = |candidate: &Candidate| names[&(&candidate.constituency, &candidate.code)].len() > 1;
-        if let Some(code) = all.iter().find_map(|candidate| candidate.code.as_ref().filter(|_| is_ambiguous(candidate)))
+        if let Some(code) = all
+            .iter()
+            .filter(|candidate| candidate.code.is_some() && is_ambiguous(candidate))
+            .find_map(|candidate| candidate.code.as_ref())
         {
             return Err(self.error(msg!("code-ambiguous", code), msg!("hint-unique-codes")).into());
         }
@@ -143,7 +145,8 @@ impl Columns {
         let has_codes =
             |index: &usize| table.rows[1..].iter().all(|row| row[*index].contains(|c: char| c.is_ascii_digit()));
         let numbered = chosen.filter(|index| labelled.is_some_and(|labelled| labelled != *index) && has_codes(index));
-        let Some(name) = chosen.filter(|_| numbered.is_none()).or(labelled).or(party) else {
+        let chosen = if numbered.is_none() { chosen } else { None };
+        let Some(name) = chosen.or(labelled).or(party) else {
             let no_names_error = || table.error(msg!("candidate-column-missing"), msg!("hint-candidate-columns"));
             return (header.len() == 1).then(Self::default).ok_or_else(no_names_error);
         };

@@ -3,11 +3,10 @@
 use std::collections::BTreeSet;
 
 use saylau_i18n::message::{Message, ToMessage, msg};
-use saylau_ingest::import::ImportError;
-use saylau_ingest::import::words;
+use saylau_ingest::import::{ImportError, words};
 use saylau_manifest::manifest::{CommissionFormat, MemberFormat, Name, unspanned};
-use saylau_record::public_key::PublicKey;
-use saylau_record::signers::read_usable;
+use saylau_record::signing::public_key::PublicKey;
+use saylau_record::signing::signers::read_usable;
 use saylau_sources::error::{Error, Location};
 use saylau_sources::input::InputPath;
 use saylau_tally::commission::{Commission, Role};

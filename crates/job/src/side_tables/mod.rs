@@ -15,7 +15,7 @@ use saylau_sources::input::InputPath;
 use saylau_sources::opening::OpenSettings;
 
 use crate::names::visible;
-use crate::request::Request;
+use crate::options::request::Request;
 
 /// A small table in memory.
 pub(crate) struct SideTable {

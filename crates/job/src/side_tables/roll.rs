@@ -31,11 +31,11 @@ pub(crate) fn column(table: &SideTable) -> Option<usize> {
             && presence(table) != Some(index)
     };
     let numbered = || table.columns().find(|index| is_ticked && table.is_row_number(*index));
-    table
-        .columns()
-        .find(identifies_voter)
-        .or_else(numbered)
-        .filter(|_| table.rows.len() > 1 && !table.columns().any(is_count))
+    if table.rows.len() > 1 && !table.columns().any(is_count) {
+        table.columns().find(identifies_voter).or_else(numbered)
+    } else {
+        None
+    }
 }
 
 /// Returns the index of the attendance column, which says who or how many were present at a sitting.

@@ -60,7 +60,9 @@ pub(super) fn form((context, span): TableContext, mut format: Answers) -> Result
     if !has_plain_cells(&source) {
         return Err(context.file.invalid(&format.layout, msg!("number-keys-unused")));
     }
-    if let Some(keep) = format.keep.as_ref().filter(|_| format.voter.is_empty()) {
+    if let Some(keep) = format.keep.as_ref()
+        && format.voter.is_empty()
+    {
         return Err(context.file.invalid(keep, msg!("keep-needs-voter")));
     }
     let mut titles = BTreeSet::new();

@@ -36,7 +36,7 @@ layout! {
 pub(super) fn wide((context, span): TableContext, mut format: Wide) -> Result<SourceSettings, Error> {
     let mut source = format.settings((context, span), |format, contest| {
         let options = context.options(format.options.take(), contest)?;
-        Ok(Layout::Described(Box::new(wide_description(format.accounts.take(), options, format.empty_votes))))
+        Ok(Layout::Totals(Box::new(wide_description(format.accounts.take(), options, format.empty_votes))))
     })?;
     (source.rules.merged, source.rules.of_stations) = (many(format.columns.into_inner().merged), true);
     with_protocol_keys(context, source, format.not_votes, format.versions)
@@ -75,14 +75,16 @@ pub(super) fn transposed((context, span): TableContext, mut format: Transposed) 
         let line = position(raw)?;
         let first = columns.first_station.as_ref().map(position).transpose()?.unwrap_or(line + 1);
         let last = columns.last_station.as_ref().map(position).transpose()?;
-        if let Some(raw) = columns.last_station.as_ref().filter(|_| last < Some(first)) {
+        if let Some(raw) = columns.last_station.as_ref()
+            && last < Some(first)
+        {
             return Err(file.invalid(raw, msg!("station-range-reversed")));
         }
         if (first..=last.unwrap_or(usize::MAX)).contains(&line) {
             return Err(file.invalid(raw, msg!("line-column-among-stations")));
         }
         let options = context.options(format.options.take(), contest)?;
-        Ok(Layout::Described(Box::new(Description {
+        Ok(Layout::Totals(Box::new(Description {
             layout: Some(mapping::Layout::Columns),
             stations: Some(StationColumns { line, first, last }),
             merged: many(columns.merged.take()),
@@ -113,7 +115,7 @@ pub(super) fn long((context, span): TableContext, mut format: Long) -> Result<So
     let mut source = format.settings((context, span), |format, contest| {
         let (columns_span, columns) = (format.columns.span(), format.columns.get_mut());
         let missing = |key| missing_column((context, columns_span.clone()), key);
-        Ok(Layout::Described(Box::new(Description {
+        Ok(Layout::Totals(Box::new(Description {
             layout: Some(mapping::Layout::Long),
             choice: columns.option.take().ok_or_else(|| missing("option"))?.0,
             votes: columns.votes.take().ok_or_else(|| missing("votes"))?.0,

@@ -40,7 +40,7 @@ fn heading(answer: &Answer, verdict: Option<Verdict>, words: &Words) -> String {
 
 /// Formats the lawful period.
 pub(super) fn time(answer: &Answer, words: &Words) -> String {
-    let Some(range) = answer.allowed.filter(|_| answer.not_applicable.is_none()) else {
+    let (Some(range), None) = (answer.allowed, &answer.not_applicable) else {
         let key =
             if answer.not_applicable.is_some() { key!("calendar-not-applicable") } else { key!("calendar-unknown") };
         return words.message(key);

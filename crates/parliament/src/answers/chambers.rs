@@ -3,19 +3,18 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
+use saylau_i18n::wording::{self, sentence};
+use saylau_i18n::{Values, Words, citation, key, numbers, tr};
+use saylau_tally::finding::{Finding, SetAside, Severity};
+use saylau_tally::law::Citation;
+use saylau_tally::outcome::{Step, StepKey, Value};
+use saylau_tally::text::{Language, Text, visible};
+
 use crate::procedures::procedure::{Account, Entry, Next};
 use crate::term::When;
 use crate::votes::chamber::{BodyDecision, Decision, VoteOutcome};
 use crate::votes::motion::{EDITION, IN_FORCE_FROM, IN_FORCE_UNTIL};
 use crate::votes::roll::Body;
-use saylau_tally::finding::{Finding, SetAside, Severity};
-use saylau_tally::law::Citation;
-use saylau_tally::outcome::{Step, Value};
-use saylau_tally::text::{Language, Text, visible};
-
-use saylau_i18n::wording::{self, sentence};
-use saylau_i18n::{Values, Words, key, tr};
-use saylau_i18n::{citation, numbers};
 
 /// Where the user states the facts of a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -153,7 +152,7 @@ fn clause(sentence: &str) -> String {
 
 /// Writes where to state the missing facts.
 fn put_facts<'s>(text: &mut String, steps: impl IntoIterator<Item = &'s Step>, place: FactsIn, words: &Words) {
-    let asked = steps.into_iter().filter(|step| step.key == "facts-missing").filter_map(|step| {
+    let asked = steps.into_iter().filter(|step| step.key == StepKey::FactsMissing).filter_map(|step| {
         match step.values.get("facts") {
             Some(Value::Text(names)) => Some(names.split(", ")),
             _ => None,
@@ -234,15 +233,15 @@ fn happened(text: &mut String, entry: &Entry, words: &Words) {
         Some(event) if entry.open => tr!(words, "case-open", moment, event, from),
         Some(event) => tr!(words, "case-event", moment, event, from, to),
     };
-    let by = entry.steps.iter().find(|step| step.key == "event-happened");
+    let by = entry.steps.iter().find(|step| step.key == StepKey::EventHappened);
     let by = by.map_or_default(|step| format!(" [{}]", citation::format(&step.citation, words)));
     put(text, 0, &format!("{message}{by}"));
     if let Some(decision) = &entry.decision {
         vote(text, 1, decision, words);
     }
     // A vote renders its own steps, and the previous line shows the resulting state.
-    let told = |step: &&Step| entry.decision.as_ref().is_some_and(|vote| vote.reasons.contains(step));
-    for step in entry.steps.iter().filter(|step| !told(step) && step.key != "event-happened") {
+    let is_shown = |step: &&Step| entry.decision.as_ref().is_some_and(|vote| vote.reasons.contains(step));
+    for step in entry.steps.iter().filter(|step| !is_shown(step) && step.key != StepKey::EventHappened) {
         put_step(text, 1, if entry.refused || entry.open { '!' } else { '·' }, step, words);
     }
     put_facts(text, &entry.steps, FactsIn::Event, words);
@@ -253,7 +252,7 @@ fn vote(text: &mut String, indent: usize, decision: &Decision, words: &Words) {
     for body in &decision.bodies {
         put(text, indent, &figures(body, words));
     }
-    for step in decision.steps.iter().filter(|step| step.key != "vote-outcome") {
+    for step in decision.steps.iter().filter(|step| step.key != StepKey::VoteOutcome) {
         put_step(text, indent, '·', step, words);
     }
     if !matches!(decision.outcome, VoteOutcome::Adopted | VoteOutcome::Quorate) && !decision.reasons.is_empty() {

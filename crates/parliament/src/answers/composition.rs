@@ -3,7 +3,6 @@
 use std::collections::BTreeMap;
 
 use crate::composition::Composition;
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language, Text};
 
 use crate::answers::{put, put_flags, put_steps};
@@ -56,7 +55,7 @@ pub fn render_composition(
 /// Sorts the parties by size, with independents last.
 fn by_seats(composition: &Composition) -> Vec<(Option<&Id>, u64)> {
     let mut parties: Vec<_> = composition.parties.iter().map(|(party, seats)| (party.as_ref(), *seats)).collect();
-    parties.compact_sort_by_key(|(party, seats)| (party.is_none(), u64::MAX - seats));
+    parties.sort_by_key(|(party, seats)| (party.is_none(), u64::MAX - seats));
     parties
 }
 

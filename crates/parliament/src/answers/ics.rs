@@ -28,7 +28,7 @@ pub fn calendar_ics(answers: &[Answer], language: Language) -> String {
                 event(&mut text, answer, Edge { name: "day", label: None, at: first, whole_days }, &words);
             }
             (first, last) => {
-                let first = first.filter(|_| !answer.matter.begins_with_its_event());
+                let first = if answer.matter.begins_with_its_event() { None } else { first };
                 let labels = if whole_days {
                     [key!("calendar-first-day"), key!("calendar-last-day")]
                 } else {

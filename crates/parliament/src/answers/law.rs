@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::index::Row;
+use crate::index::Provision;
 use jiff::civil::{Date, date};
 use saylau_tally::law::{Act, Edition, Evidence, Parameter};
 use saylau_tally::text::Language;
@@ -24,7 +24,7 @@ pub struct LawView<'a> {
 }
 
 /// Renders each rule with its provision, the parameters in force and its edge cases. Lines end with `\n`.
-pub fn render_law(rows: &[&Row], view: LawView) -> String {
+pub fn render_law(rows: &[&Provision], view: LawView) -> String {
     let words = Words::new(view.language);
     let mut text = String::new();
     for row in rows {
@@ -45,7 +45,7 @@ pub fn render_law(rows: &[&Row], view: LawView) -> String {
 /// The Constitution of 2026, which renumbers the articles, is in force from this day.
 const END_OF_1995: Date = date(2026, 7, 1);
 
-fn rule(text: &mut String, row: &Row, view: LawView, words: &Words) {
+fn rule(text: &mut String, row: &Provision, view: LawView, words: &Words) {
     let citations: Vec<_> = row.citations().iter().map(|citation| citation::format(citation, words)).collect();
     put(text, &format!("{} [{}]", row.rule.get(view.language), citations.join("; ")));
     if let Some(alias) = &row.alias {
@@ -168,7 +168,7 @@ mod tests {
 
     use super::*;
 
-    fn shown(rows: &[&Row], edition: &str, sources: bool, language: Language) -> String {
+    fn shown(rows: &[&Provision], edition: &str, sources: bool, language: Language) -> String {
         render_law(rows, LawView { edition: Edition::named(edition).unwrap(), sources, language })
     }
 
@@ -198,7 +198,7 @@ mod tests {
 
     #[test]
     fn rules_and_parameters_are_fully_translated() {
-        let all: Vec<&Row> = rows().collect();
+        let all: Vec<&Provision> = rows().collect();
         for language in Language::ALL {
             let mut text = String::new();
             for edition in Edition::all() {

@@ -152,7 +152,8 @@ impl Answer {
         if self.not_applicable.is_some() || self.is_out_of_force(asked) {
             return Verdict::NotApplicable;
         }
-        let Some(allowed) = self.allowed.filter(|_| self.has_wording_for(asked)) else {
+        let allowed = if self.has_wording_for(asked) { self.allowed } else { None };
+        let Some(allowed) = allowed else {
             return Verdict::CannotBeEstablished;
         };
         let possible = if self.may_be_extended { Range { last: None, ..allowed } } else { allowed };

@@ -122,7 +122,7 @@ fn limit(answer: &mut Answer, event: Fact, length: Length, start: DateTime, end:
     let step = match length.parts() {
         (0, _) => answer.citation.step("same-day"),
         (number, unit) => {
-            answer.citation.step(&format!("within-{unit}")).with("number", number).with("last", end.date())
+            answer.citation.step(format!("within-{unit}")).with("number", number).with("last", end.date())
         }
     };
     answer.steps.push(step.with("event", word(event)).with("from", start.date()));

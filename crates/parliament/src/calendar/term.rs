@@ -42,12 +42,18 @@ pub fn years_in_office(office: Office, began: Date) -> Option<YearsInOffice> {
     }
     let terms = TERMS.as_ref().ok()?;
     let in_force = |term: &&Term| term.office == office && term.elected_from <= began;
-    let term = terms.iter().rev().find(in_force).filter(|_| began < super::matter::NEW_CONSTITUTION)?;
+    if began >= super::matter::NEW_CONSTITUTION {
+        return None;
+    }
+    let term = terms.iter().rev().find(in_force)?;
     Some(YearsInOffice { years: term.years, since: term.elected_from, source: term.source.clone() })
 }
 
 fn years_of_the_president(began: Date) -> Option<YearsInOffice> {
-    let edition = Edition::on(began).filter(|_| began < super::matter::NEW_CONSTITUTION)?;
+    if began >= super::matter::NEW_CONSTITUTION {
+        return None;
+    }
+    let edition = Edition::on(began)?;
     let years = i32::try_from(edition.president_term_years().value).ok()?;
     let parameter = edition.parameters().iter().find(|parameter| parameter.key == "president-term-years")?;
     Some(YearsInOffice {

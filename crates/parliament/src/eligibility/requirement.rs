@@ -105,7 +105,7 @@ impl Requirement {
             Self::CitizenByBirth => expect(person.citizen_by_birth, true, Field::CitizenByBirth),
             Self::StateLanguage => expect(person.state_language, true, Field::StateLanguage),
             Self::HigherEducation => expect(person.higher_education, true, Field::HigherEducation),
-            Self::Age(years) => since(citation, "age", years, person.birth, Field::Birth, on),
+            Self::Age(years) => since(citation, Period { what: "age", years, field: Field::Birth }, person.birth, on),
             Self::CitizenFor(years) => citizen_for(citation, years, person, on),
             Self::LivedInKazakhstan(years) => lived(citation, years, person, on),
             Self::FewerTermsInRow(limit) => terms_in_row(citation, limit, person.terms_in_row),
@@ -117,9 +117,12 @@ impl Requirement {
             },
             Self::NoEarlierTerm => expect(person.single_term_used, false, Field::SingleTermUsed),
             Self::NoCorruption => expect(person.corruption, false, Field::Corruption),
-            Self::ResidentFor(years) => {
-                since(citation, "residence", years, person.resident_since, Field::ResidentSince, on)
-            }
+            Self::ResidentFor(years) => since(
+                citation,
+                Period { what: "residence", years, field: Field::ResidentSince },
+                person.resident_since,
+                on,
+            ),
             Self::PublicService(years) => service(citation, years, person.public_service, Field::PublicService),
             Self::Service(years) => service(citation, years, person.service, Field::Service),
             Self::LawPractice(years) => service(citation, years, person.law_practice, Field::LawPractice),
@@ -145,14 +148,22 @@ impl Requirement {
     }
 }
 
+/// A number of years that must have passed since the date in `field`.
+#[derive(Clone, Copy)]
+struct Period<'a> {
+    what: &'a str,
+    years: u8,
+    field: Field,
+}
+
 /// Checks whether `years` have passed between a day and `on`. The anniversary itself counts.
-fn since(citation: &Citation, what: &str, years: u8, since: Option<Date>, field: Field, on: Date) -> Answer {
+fn since(citation: &Citation, Period { what, years, field }: Period, since: Option<Date>, on: Date) -> Answer {
     let Some(since) = since else { return Answer::Missing(vec![field]) };
     let Some(complete) = anniversary(since, years) else { return Answer::Missing(vec![field]) };
     let met = complete <= on;
     let key = format!("{what}-{}", if met { "reached" } else { "not-reached" });
     let step = citation
-        .step(&key)
+        .step(key.as_str())
         .with("years", u64::from(years))
         .with("since", since)
         .with("complete", complete)
@@ -167,8 +178,8 @@ pub(super) fn anniversary(day: Date, years: u8) -> Option<Date> {
 
 /// Checks the years of citizenship, counted from birth or from naturalisation.
 fn citizen_for(citation: &Citation, years: u8, person: &Person, on: Date) -> Answer {
-    let from = person.citizen_since.or(person.birth.filter(|_| person.citizen_by_birth == Some(true)));
-    since(citation, "citizenship", years, from, Field::CitizenSince, on)
+    let from = person.citizen_since.or(if person.citizen_by_birth == Some(true) { person.birth } else { None });
+    since(citation, Period { what: "citizenship", years, field: Field::CitizenSince }, from, on)
 }
 
 /// Checks the total years lived in the country. A long enough uninterrupted residence suffices. A shorter one is
@@ -180,7 +191,7 @@ fn lived(citation: &Citation, years: u8, person: &Person, on: Date) -> Answer {
         let step = citation.step(key).with("years", u64::from(years)).with("lived", lived);
         return Answer::Known { met, step };
     }
-    match since(citation, "residence", years, person.resident_since, Field::ResidentSince, on) {
+    match since(citation, Period { what: "residence", years, field: Field::ResidentSince }, person.resident_since, on) {
         Answer::Known { met: false, .. } => Answer::Missing(vec![Field::LivedYears]),
         answer => answer,
     }
@@ -221,7 +232,7 @@ fn resident_of_region(citation: &Citation, years: u8, person: &Person, on: Date)
             .with("stands_in", Value::Text(stands_in.to_string()));
         return Answer::Known { met: false, step };
     }
-    since(citation, "region", years, person.region_since, Field::RegionSince, on)
+    since(citation, Period { what: "region", years, field: Field::RegionSince }, person.region_since, on)
 }
 
 /// Flags an age that is reached on the day itself, or on 28 February by a person born on 29 February.

@@ -6,7 +6,7 @@ use std::path::Path;
 use crate::files::candidates::open_parent;
 use crate::holidays::Holidays;
 use crate::procedures::procedure::Evidence;
-use crate::procedures::{Case, Occurrence, PROCEDURES, Table};
+use crate::procedures::{AnyProcedure, Case, Occurrence, PROCEDURES};
 use crate::term::When;
 use saylau_i18n::message::msg;
 use saylau_tally::finding::Source;
@@ -26,7 +26,7 @@ pub struct LoadedCase {
     /// The title, as given in the file.
     pub title: Option<Text>,
     /// The procedure.
-    pub procedure: &'static Table,
+    pub procedure: &'static AnyProcedure,
     /// The events.
     pub case: Case,
     /// The working days, with the file's corrections.
@@ -77,7 +77,7 @@ pub fn load_case(path: &Path) -> Result<LoadedCase, Error> {
         &msg!("noun-procedure"),
         &format.procedure,
         &PROCEDURES.iter().collect::<Vec<_>>(),
-        |table: &Table| table.name,
+        |table: &AnyProcedure| table.name,
     )?;
     let standing = match (&format.state, &format.since) {
         (Some(state), Some(since)) => {
@@ -118,7 +118,7 @@ pub fn load_case(path: &Path) -> Result<LoadedCase, Error> {
 /// Reads the states before the case's initial state. Those from which its terms are counted are required.
 fn before(
     toml: &TomlText,
-    procedure: &Table,
+    procedure: &AnyProcedure,
     format: &CaseFormat,
     standing: Option<&(String, When)>,
 ) -> Result<Vec<(String, When)>, Error> {

@@ -10,7 +10,6 @@ use jiff::civil::{Date, Time};
 use saylau_i18n::message::{Message, msg};
 use saylau_sources::error::Error;
 use saylau_sources::toml_text::TomlText;
-use saylau_tally::sort::CompactSort;
 use serde::de::Error as _;
 use serde::{Deserialize, Deserializer};
 use toml::Spanned;
@@ -218,6 +217,6 @@ pub(super) fn counts(
             ..BodyCount::signatures(body, totals.total, totals.votes_for)
         });
     }
-    counts.compact_sort_by_key(|count| count.body);
+    counts.sort_by_key(|count| count.body);
     Ok(counts)
 }

@@ -24,7 +24,7 @@ impl Name {
         let first = column(toml, sheet, written, DEPUTY)?;
         let surname = written.is_none()
             && sheet.headers().get(first).is_some_and(|header| SURNAME.contains(&phrase(header).as_str()));
-        let others = [FIRST_NAME, PATRONYMIC].into_iter().filter(|_| surname);
+        let others = if surname { &[FIRST_NAME, PATRONYMIC][..] } else { &[] }.iter().copied();
         Ok(Self(std::iter::once(first).chain(others.filter_map(|names| known_column(sheet, names))).collect()))
     }
 

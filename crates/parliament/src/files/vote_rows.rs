@@ -115,7 +115,10 @@ impl Rolls {
 
     /// Suggests the closest name for one that is not on the roll.
     pub(crate) fn hint(&self, finding: Finding) -> Finding {
-        let Some(Value::Text(name)) = finding.values.get("deputy").filter(|_| finding.code == NOT_ON_ROLL) else {
+        if finding.code != NOT_ON_ROLL {
+            return finding;
+        }
+        let Some(Value::Text(name)) = finding.values.get("deputy") else {
             return finding;
         };
         let nearest = like(name, self.everybody.names()).map(str::to_owned);
@@ -168,7 +171,7 @@ pub(crate) fn read_roll(
         }
         rows += 1;
         let (place, broken) = (row.place, row.malformed.is_some());
-        let member = Id::new(deputy.text(&row)).ok().filter(|_| !broken);
+        let member = if broken { None } else { Id::new(deputy.text(&row)).ok() };
         let spelt = chamber.map(|chamber| text(&row, chamber));
         let body = spelt.as_deref().map_or(named.or(only), |spelt| meaning(&spellings, vocabulary::BODIES, spelt));
         let (Some(member), Some(body)) = (&member, body) else {
@@ -284,10 +287,10 @@ pub(crate) fn read_votes(
         };
         // The cells of a malformed row may be shifted to other columns.
         let whole = row.malformed.is_none();
-        let body = body.or_else(|| rolls.body_of(known.as_ref()?)).filter(|_| whole);
+        let body = if whole { body.or_else(|| rolls.body_of(known.as_ref()?)) } else { None };
         // An unclosed quote swallows the following rows.
         let rows_in_it = if row.malformed == Some(Malformed::QuoteUnclosed) { raw.lines().count() } else { 1 };
-        rows.strays.extend(vec![Stray { body, choice: choice.filter(|_| whole) }; rows_in_it]);
+        rows.strays.extend(vec![Stray { body, choice: if whole { choice } else { None } }; rows_in_it]);
         let place = sheet.place(place, None);
         let finding = Finding::new(code, Severity::Blocking).at(place.clone());
         rows.findings.push(values.into_iter().fold(finding, |finding, (name, value)| finding.with(name, value)));

@@ -10,7 +10,6 @@ use crate::votes::motion::{Motion, Voters};
 use crate::votes::roll::{self, Body, BodyCount, CountedMember, statutory_seats};
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::finding::{Finding, SetAside, Source};
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Text};
 use serde::Deserialize;
 use toml::Spanned;
@@ -140,9 +139,9 @@ impl LoadedVote {
         self.findings = findings;
         // Not signing is not an absence.
         let signed = self.motion.rule().voters == Voters::Together;
-        let told = |finding: &Finding| !(signed && finding.code == roll::WITHOUT_VOTE);
-        self.findings.extend(call.findings.into_iter().filter(told).map(|finding| rolls.hint(finding)));
-        self.findings.compact_sort_by(|a, b| (&a.place, &a.code).cmp(&(&b.place, &b.code)));
+        let is_shown = |finding: &Finding| !(signed && finding.code == roll::WITHOUT_VOTE);
+        self.findings.extend(call.findings.into_iter().filter(is_shown).map(|finding| rolls.hint(finding)));
+        self.findings.sort_by(|a, b| (&a.place, &a.code).cmp(&(&b.place, &b.code)));
         self.counts = call.counts;
         self.members = Some(call.members);
         self.count_unlisted(toml, roll, own)?;

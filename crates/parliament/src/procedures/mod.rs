@@ -29,20 +29,20 @@ use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::share::Threshold;
 
 /// Every procedure, in the order of the documentation.
-pub const PROCEDURES: &[Table] = &[
-    Table::new::<Bill>(),
-    Table::new::<Urgency>(),
-    Table::new::<Amendment>(),
-    Table::new::<Confidence>(),
-    Table::new::<Impeachment>(),
-    Table::new::<Release>(),
-    Table::new::<MinisterDischarge>(),
-    Table::new::<Appeal>(),
+pub const PROCEDURES: &[AnyProcedure] = &[
+    AnyProcedure::new::<Bill>(),
+    AnyProcedure::new::<Urgency>(),
+    AnyProcedure::new::<Amendment>(),
+    AnyProcedure::new::<Confidence>(),
+    AnyProcedure::new::<Impeachment>(),
+    AnyProcedure::new::<Release>(),
+    AnyProcedure::new::<MinisterDischarge>(),
+    AnyProcedure::new::<Appeal>(),
 ];
 
 /// A type-erased procedure.
 #[derive(Clone, Copy, Debug)]
-pub struct Table {
+pub struct AnyProcedure {
     /// Its name.
     pub name: &'static str,
     /// The names of its states.
@@ -107,11 +107,11 @@ impl ToMessage for CaseError {
 }
 
 /// Looks up a procedure by name.
-pub fn find(name: &str) -> Option<&'static Table> {
+pub fn find(name: &str) -> Option<&'static AnyProcedure> {
     PROCEDURES.iter().find(|table| table.name == name)
 }
 
-impl Table {
+impl AnyProcedure {
     const fn new<P: Procedure>() -> Self {
         Self {
             name: P::NAME,

@@ -91,8 +91,8 @@ fn decide_vote<S: Named, E: Named>(
     let step = event_step(edge, if to == edge.from { "vote-changed-nothing" } else { "event-happened" })
         .with("state", state_word(to));
     let mut steps = decision.reasons.clone();
-    let failing = edge.failing.filter(|_| decision.outcome == VoteOutcome::NotAdopted);
-    steps.extend(failing.map(|key| Citation::constitution(edge.article).step(&format!("effect-{key}"))));
+    let failing = if decision.outcome == VoteOutcome::NotAdopted { edge.failing } else { None };
+    steps.extend(failing.map(|key| Citation::constitution(edge.article).step(format!("effect-{key}"))));
     steps.push(step);
     Ok(Passage { to, steps, decision: Some(decision) })
 }

@@ -22,7 +22,6 @@ use crate::votes::motion::Motion;
 use crate::votes::roll::{BodyCount, word};
 use saylau_tally::law::Citation;
 use saylau_tally::outcome::{Step, Value};
-use saylau_tally::sort::CompactSort;
 
 /// An enum whose values have names in files and documents.
 pub trait Named: Copy + Eq + std::fmt::Debug + 'static {
@@ -174,7 +173,7 @@ impl<P: Procedure> CaseRunner<P> {
     /// Records when the case entered some earlier states.
     #[must_use]
     pub fn after(mut self, mut before: Vec<(P::State, When)>) -> Self {
-        before.compact_sort_by_key(|(_, at)| at.date);
+        before.sort_by_key(|(_, at)| at.date);
         self.entered.splice(0..0, before);
         self
     }
@@ -216,11 +215,11 @@ impl<P: Procedure> CaseRunner<P> {
                 }
                 self.state = passage.to;
                 self.now = Some(at);
-                Self::entry(at, Some(event), from, passage.to, passage.steps, passage.decision)
+                Self::entry(at, Some(event), [from, passage.to], passage.steps, passage.decision)
             }
             Err(objection) => {
                 let entry =
-                    Self::entry(at, Some(event), from, from, objection.steps, objection.decision.map(|vote| *vote));
+                    Self::entry(at, Some(event), [from, from], objection.steps, objection.decision.map(|vote| *vote));
                 Entry { refused: !objection.open, open: objection.open, ..entry }
             }
         };
@@ -241,7 +240,7 @@ impl<P: Procedure> CaseRunner<P> {
                 .with("last", last_day)
                 .with("state", state_word(lapse));
             let steps = std::iter::once(step).chain(effects_of::<P>(lapse)).collect();
-            let entry = Self::entry(after, None, self.state, lapse, steps, None);
+            let entry = Self::entry(after, None, [self.state, lapse], steps, None);
             self.entries.push(entry);
             self.entered.push((lapse, after));
             self.state = lapse;
@@ -268,13 +267,13 @@ impl<P: Procedure> CaseRunner<P> {
         }
         let today = date.or(self.now.map(|now| now.date));
         let waits = self.waits();
-        let open_question = today.filter(|_| !waits).and_then(|today| self.overdue(today, working));
+        let open_question = if waits { None } else { today.and_then(|today| self.overdue(today, working)) };
         let next = if waits { Vec::new() } else { self.next(working) };
         Account {
             procedure: P::NAME.to_owned(),
             state: self.state.name().to_owned(),
             ended: edges_from::<P>(self.state).next().is_none(),
-            due: self.due(working).filter(|_| !waits),
+            due: if waits { None } else { self.due(working) },
             open_question,
             next,
             entries: self.entries,
@@ -436,8 +435,7 @@ impl<P: Procedure> CaseRunner<P> {
     fn entry(
         at: When,
         event: Option<P::Event>,
-        from: P::State,
-        to: P::State,
+        [from, to]: [P::State; 2],
         steps: Vec<Step>,
         decision: Option<Decision>,
     ) -> Entry {
@@ -450,7 +448,7 @@ impl<P: Procedure> CaseRunner<P> {
 fn effects_of<P: Procedure>(state: P::State) -> impl Iterator<Item = Step> {
     P::EFFECTS.iter().filter(move |effect| effect.state == state).map(|effect| {
         let citation = Citation { act: effect.act, article: effect.article.into() };
-        citation.step(&format!("effect-{}", effect.key))
+        citation.step(format!("effect-{}", effect.key))
     })
 }
 

@@ -10,7 +10,6 @@ use jiff::civil::Date;
 use serde::Serialize;
 
 use super::roll::{Body, Choice, Counted, CountedMember};
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 /// How often one member was absent.
@@ -67,6 +66,6 @@ pub fn absences<'a>(votes: impl IntoIterator<Item = (Date, &'a [CountedMember])>
     };
     let mut all: Vec<Absences> = members.into_iter().map(of).collect();
     all.retain(|one| !one.absent.is_empty() || !one.unclear.is_empty());
-    all.compact_sort_by_key(|one| std::cmp::Reverse((one.absent.len(), one.unclear.len())));
+    all.sort_by_key(|one| std::cmp::Reverse((one.absent.len(), one.unclear.len())));
     all
 }

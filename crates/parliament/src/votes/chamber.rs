@@ -9,6 +9,11 @@
 
 use std::collections::BTreeSet;
 
+use saylau_i18n::message::{Message, ToMessage, msg};
+use saylau_tally::finding::{Finding, Severity};
+use saylau_tally::law::Citation;
+use saylau_tally::outcome::{Comparison, Step, StepKey, Value};
+use saylau_tally::share::Threshold;
 use serde::{Deserialize, Serialize};
 
 use super::condition::{Answer, Condition, Fact, Facts, or_not_stated};
@@ -16,12 +21,6 @@ use super::motion::{Motion, MotionRule, QUORUM, Voters, quorum_at};
 use super::roll::{Body, BodyCount, Choice, DO_NOT_ADD_UP, TotalNumber, word};
 use crate::named::named;
 use crate::term::When;
-use saylau_i18n::message::{Message, ToMessage, msg};
-use saylau_tally::finding::{Finding, Severity};
-use saylau_tally::law::Citation;
-use saylau_tally::outcome::{Comparison, Step, Value};
-use saylau_tally::share::Threshold;
-use saylau_tally::sort::CompactSort;
 
 named! {
     /// The outcome of a vote.
@@ -183,10 +182,12 @@ fn voting(motion: Motion, voters: Voters, counts: &[BodyCount]) -> Result<Vec<Bo
         }
         ordered.push(count.clone());
     }
-    ordered.compact_sort_by_key(|count| count.body);
+    ordered.sort_by_key(|count| count.body);
     let all = matches!(voters, Voters::EachChamber | Voters::Together);
     let missing = |body: &&Body| !ordered.iter().any(|count| count.body == **body);
-    if let Some(body) = allowed.iter().find(missing).filter(|_| all || ordered.is_empty()) {
+    if let Some(body) = allowed.iter().find(missing)
+        && (all || ordered.is_empty())
+    {
         return Err(VoteError::MissingBody { motion, body: *body });
     }
     if voters == Voters::Together { together(&ordered).map(|sum| vec![sum]) } else { Ok(ordered) }
@@ -236,7 +237,7 @@ impl Vote<'_> {
         if again && decision.outcome == VoteOutcome::NotAdopted {
             let rejected = Condition::NotRejected.check(self.facts, self.at, ordered).answer != Answer::Met;
             decision.consequence =
-                Motion::ProgramSecondRejection.consequence(VoteOutcome::NotAdopted).filter(|_| !rejected);
+                if rejected { None } else { Motion::ProgramSecondRejection.consequence(VoteOutcome::NotAdopted) };
         }
         decision
     }
@@ -286,8 +287,8 @@ fn differing_steps(seats: &Decision, in_office: &Decision, ordered: &[BodyCount]
     let least = |comparison: Comparison| comparison.bar.least(comparison.whole).unwrap_or_default();
     differing
         .map(|((step, by_seats), by_in_office)| {
-            let body = step.values.get("body").cloned().unwrap_or_else(|| match step.key.as_str() {
-                "condition-fifth-of-parliament" => word(Body::Parliament),
+            let body = step.values.get("body").cloned().unwrap_or_else(|| match step.key {
+                StepKey::ConditionFifthOfParliament => word(Body::Parliament),
                 _ => word(ordered.first().map_or(Body::Majilis, |count| count.body)),
             });
             step.citation
@@ -354,7 +355,9 @@ impl<'a> Draft<'a> {
             let step = if count.is_inconsistent() {
                 self.findings.push(Finding::new(DO_NOT_ADD_UP, Severity::Blocking).with("body", word(count.body)));
                 step(DO_NOT_ADD_UP.name())
-            } else if let Some(seats) = count.seats.filter(|_| count.has_impossible_total()) {
+            } else if let Some(seats) = count.seats
+                && count.has_impossible_total()
+            {
                 step("total-cannot-be").with("total", count.total).with("seats", seats)
             } else {
                 continue;
@@ -381,7 +384,7 @@ impl<'a> Draft<'a> {
                 continue;
             };
             let whole = count.whole(self.base);
-            let step = compare(&citation, "presence", count.body, present, whole, QUORUM);
+            let step = compare(&citation, "presence", count.body, Share { part: present, total: whole, bar: QUORUM });
             let hangs =
                 depends_on_doubt(present, whole, QUORUM, count.doubt.perhaps_present(), open_seats(count, self.base));
             let met = QUORUM.is_met(present, whole);
@@ -430,14 +433,15 @@ impl<'a> Draft<'a> {
         for body in &mut self.bodies {
             let (count, whole) = (&body.count, body.count.whole(self.base));
             let key = if self.rule.voters == Voters::Together { "signatures" } else { "bar" };
-            let step = compare(&self.rule.bar_at(), key, count.body, count.votes_for, whole, bar);
+            let step =
+                compare(&self.rule.bar_at(), key, count.body, Share { part: count.votes_for, total: whole, bar });
             let hangs =
                 depends_on_doubt(count.votes_for, whole, bar, count.doubt.perhaps_for(), open_seats(count, self.base));
             let met = bar.is_met(count.votes_for, whole);
             let casting = if met || hangs { None } else { casting_vote(motion, count, whole) };
             // One more vote on either side would break the tie.
             let hangs = hangs || (casting.is_some() && count.doubt.stray_present > 0);
-            let casting = casting.filter(|_| !hangs);
+            let casting = if hangs { None } else { casting };
             missed |= !met && !hangs && casting.as_ref().is_none_or(|vote| vote.outcome == VoteOutcome::NotAdopted);
             open |= hangs || casting.as_ref().is_some_and(|vote| vote.outcome == VoteOutcome::Unresolved);
             // The casting vote replaces the majority, so a missed majority is no longer a reason.
@@ -579,9 +583,17 @@ fn casting_vote(motion: Motion, count: &BodyCount, whole: u64) -> Option<Casting
     Some(CastingVote { step, outcome })
 }
 
+/// A part of a total, with the threshold that it must reach.
+#[derive(Clone, Copy)]
+struct Share {
+    part: u64,
+    total: u64,
+    bar: Threshold,
+}
+
 /// Returns a step that compares a part of the total number with the required minimum. Its key is missed, exact or
 /// exceeded.
-fn compare(citation: &Citation, key: &str, body: Body, part: u64, total: u64, bar: Threshold) -> Step {
+fn compare(citation: &Citation, key: &str, body: Body, Share { part, total, bar }: Share) -> Step {
     let margin = Margin::new(part, total, bar);
     let side = match margin {
         Some(Margin { short: 0, spare: 0, .. }) => "exact",
@@ -589,7 +601,7 @@ fn compare(citation: &Citation, key: &str, body: Body, part: u64, total: u64, ba
         _ => "missed",
     };
     let step = citation
-        .step(&format!("{key}-{side}"))
+        .step(format!("{key}-{side}"))
         .with("body", word(body))
         .with("part", part)
         .with("total", total)

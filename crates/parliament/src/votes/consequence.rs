@@ -53,6 +53,6 @@ impl Motion {
             },
             _ => return None,
         };
-        Some(Citation::constitution(article).step(&format!("effect-{key}")))
+        Some(Citation::constitution(article).step(format!("effect-{key}")))
     }
 }

@@ -173,9 +173,20 @@ impl Doubt {
     }
 }
 
+/// The numbers of members who gave each answer.
+#[derive(Clone, Copy)]
+pub struct Answers {
+    /// The votes for.
+    pub votes_for: u64,
+    /// The votes against.
+    pub against: u64,
+    /// The abstentions.
+    pub abstained: u64,
+}
+
 impl BodyCount {
     /// Creates a count from complete totals.
-    pub fn totals(body: Body, total: u64, present: u64, votes_for: u64, against: u64, abstained: u64) -> Self {
+    pub fn totals(body: Body, total: u64, present: u64, Answers { votes_for, against, abstained }: Answers) -> Self {
         Self {
             body,
             total,
@@ -191,7 +202,12 @@ impl BodyCount {
 
     /// Creates a count of signatures out of the total number.
     pub fn signatures(body: Body, total: u64, signed: u64) -> Self {
-        Self { present: None, against: None, abstained: None, ..Self::totals(body, total, 0, signed, 0, 0) }
+        Self {
+            present: None,
+            against: None,
+            abstained: None,
+            ..Self::totals(body, total, 0, Answers { votes_for: signed, against: 0, abstained: 0 })
+        }
     }
 
     /// Returns the base of a threshold.
@@ -320,7 +336,7 @@ impl RollCall {
             let caster = row.cast_by.as_ref().filter(|caster| *caster != &row.member);
             if !is_listed(body, &row.member) {
                 // If the name is on the other Chamber's roll, either the name or the Chamber may be wrong.
-                strays.push(Stray { body: body.filter(|_| !is_listed(None, &row.member)), choice });
+                strays.push(Stray { body: if is_listed(None, &row.member) { None } else { body }, choice });
                 self.leave_out(index, row, NOT_ON_ROLL, Severity::Warning);
             } else if twice.contains(&row.member) {
                 self.set_aside.insert(index, Code::DeputyInBothChambers.to_string());
@@ -382,7 +398,8 @@ impl RollCall {
         }
         let chairperson = roll.chairperson.as_ref().and_then(|chair| self.choice_of(chair, roll.body, rows, own));
         let Tally { present, votes_for, against, abstained, doubt } = tally;
-        let count = BodyCount::totals(roll.body, members.len() as u64, present, votes_for, against, abstained);
+        let count =
+            BodyCount::totals(roll.body, members.len() as u64, present, Answers { votes_for, against, abstained });
         BodyCount { seats: roll.seats, chairperson, doubt, ..count }
     }
 
@@ -415,7 +432,9 @@ impl RollCall {
     fn leave_out(&mut self, index: usize, row: &MemberVote, code: Code, severity: Severity) {
         let mut finding = about(code, severity, row.body, &row.member);
         finding.place.clone_from(&row.place);
-        if let Some(caster) = row.cast_by.as_ref().filter(|_| code == Code::VoteByProxy) {
+        if let Some(caster) = row.cast_by.as_ref()
+            && code == Code::VoteByProxy
+        {
             finding = finding.with("cast_by", Value::Text(caster.to_string()));
         }
         self.findings.push(finding);

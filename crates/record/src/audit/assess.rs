@@ -8,7 +8,7 @@ use saylau_tally::text::Id;
 use serde::{Deserialize, Serialize};
 
 use crate::audit::bounds::{clean, left};
-use crate::audit::frame::{Frame, Row, sum};
+use crate::audit::frame::{AuditRow, Frame, sum};
 use crate::audit::plan::MAX_DRAWS;
 use crate::audit::risk::Risk;
 use crate::audit::sampler::Seed;
@@ -102,7 +102,7 @@ pub fn assess(frame: &Frame, seed: &Seed, limit: Ratio, found: &Found) -> Result
         }
         draws += 1;
         let Some(after) = risk_after(frame, risk, place, found)? else {
-            let Row { contest, constituency, station, .. } = frame.rows[frame.stations[place].rows[0]].clone();
+            let AuditRow { contest, constituency, station, .. } = frame.rows[frame.stations[place].rows[0]].clone();
             let because = RecountReason::WholeBound { contest, constituency, station };
             return conclude(draws, Risk::whole(), Conclusion::CountAll { because }, draws);
         };
@@ -149,7 +149,7 @@ fn full_count_reason(frame: &Frame, found: &Found) -> Result<Option<RecountReaso
     for (place, classes) in found {
         let row = &frame.rows[*place];
         if sum(classes)? > row.most {
-            let Row { contest, constituency, station, .. } = row.clone();
+            let AuditRow { contest, constituency, station, .. } = row.clone();
             return Ok(Some(RecountReason::MoreBallots { contest, constituency, station }));
         }
         for (place, (here, _)) in row.within.iter().zip(frame.errors(*place, classes)?) {

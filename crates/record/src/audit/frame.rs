@@ -38,7 +38,7 @@ pub struct Frame {
     /// The comparisons, with the ballots that they cover.
     pub asserted: Vec<(Assertion, Compared)>,
     /// The published rows of stations, in their order.
-    pub rows: Vec<Row>,
+    pub rows: Vec<AuditRow>,
     /// The sampling units.
     pub stations: Vec<Station>,
     /// The sum of all error bounds, in billionths.
@@ -49,7 +49,7 @@ pub struct Frame {
 
 /// The ballots of one contest in a station, or in several stations that are published as one row.
 #[derive(Clone, Debug)]
-pub struct Row {
+pub struct AuditRow {
     /// The contest.
     pub contest: Id,
     /// Its constituency.
@@ -173,7 +173,7 @@ impl Frame {
             let all = sum(&reported)?;
             let within = |region| places.get(&(*contest, &row.constituency, region)).into_iter().flatten();
             let regional = row.region.as_ref().into_iter().flat_map(|region| within(Some(region)));
-            Ok(Row {
+            Ok(AuditRow {
                 contest: (*contest).clone(),
                 constituency: row.constituency.clone(),
                 region: row.region.clone(),
@@ -193,7 +193,7 @@ impl Frame {
         contests: Vec<Id>,
         bound: Account,
         found: Vec<Assertion>,
-        rows: Vec<Row>,
+        rows: Vec<AuditRow>,
     ) -> Result<Self, Refusal> {
         let with_constant = |assertion: Assertion| {
             let compared = Compared::new(&assertion.comparison.weights, assertion.comparison.constant);
@@ -288,14 +288,14 @@ fn asserted(record: &Record, contest: &Id, scope: &Scope) -> Result<Vec<Assertio
 ///
 /// Rows of different contests belong to one station if their region and name match. If a contest has two such rows, the
 /// match is ambiguous and each row is drawn separately. Either way, every ballot is in exactly one station.
-fn stations(rows: &[Row]) -> Vec<Station> {
+fn stations(rows: &[AuditRow]) -> Vec<Station> {
     let mut named: BTreeMap<_, Vec<usize>> = BTreeMap::new();
     for (place, row) in rows.iter().enumerate() {
         named.entry((&row.region, &row.station)).or_default().push(place);
     }
     // Rows are ordered by contest, and so are the rows with one name.
     named.retain(|_, places| !places.array_windows().any(|[a, b]| rows[*a].contest == rows[*b].contest));
-    let station_of_row = |(place, row): (usize, &Row)| match named.get(&(&row.region, &row.station)) {
+    let station_of_row = |(place, row): (usize, &AuditRow)| match named.get(&(&row.region, &row.station)) {
         Some(places) if places[0] == place => Some(places.clone()),
         Some(_) => None,
         None => Some(vec![place]),

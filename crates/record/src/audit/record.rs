@@ -174,7 +174,7 @@ impl Audit {
 impl AuditRecord {
     /// Returns the parameters of the audit.
     pub fn terms(&self) -> Terms {
-        let contest = self.contests.first().filter(|_| self.contests.len() == 1).cloned();
+        let contest = if self.contests.len() == 1 { self.contests.first().cloned() } else { None };
         let scope = Scope { contest, constituency: self.constituency.clone(), bound: Some(self.bound) };
         Terms { scope, risk_limit: self.risk_limit, seed: self.seed.clone() }
     }

@@ -102,7 +102,7 @@ pub fn limit(text: &str) -> Result<Ratio, &'static str> {
         let (whole, part) = digits.split_once('.').unwrap_or((digits, ""));
         let below = 10_u64.checked_pow(u32::try_from(part.len()).ok()?)?.checked_mul(100)?;
         let above = format!("{whole}{part}").parse::<u64>().ok()?;
-        Ratio::new(above, below).ok().filter(|_| 0 < above && above < below)
+        if 0 < above && above < below { Ratio::new(above, below).ok() } else { None }
     };
     parse().ok_or("expected a share above 0% and below 100%, such as 5%")
 }

@@ -2,15 +2,15 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::cell;
 use csv::{ReaderBuilder, Writer};
 use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_tally::text::{Id, visible};
 
 use crate::audit::assess::Found;
-use crate::audit::frame::{Frame, Row};
-use crate::option_columns::{Line, OptionColumns};
+use crate::audit::frame::{AuditRow, Frame};
 use crate::record::Record;
+use crate::tables::cell;
+use crate::tables::option_columns::{Line, OptionColumns};
 
 /// The columns that name a station.
 const KEY_COLUMNS: [&str; 4] = ["contest", "region", "constituency", "station"];
@@ -144,7 +144,7 @@ pub fn read(bytes: &[u8], frame: &Frame, record: &Record) -> Result<Found, Sheet
     let position =
         |name: &String| positions.get(name.as_str()).copied().ok_or_else(|| SheetError::NoColumn(name.clone()));
     let places = names.iter().map(position).collect::<Result<Vec<_>, _>>()?;
-    let key = |row: &Row| [&row.contest, &row.constituency, &row.station].map(|id| id.as_str().to_owned());
+    let key = |row: &AuditRow| [&row.contest, &row.constituency, &row.station].map(|id| id.as_str().to_owned());
     let rows: BTreeMap<_, _> = frame.rows.iter().enumerate().map(|(place, row)| (key(row), place)).collect();
     let mut found = Found::new();
     for row in reader.records() {
@@ -159,20 +159,22 @@ pub fn read(bytes: &[u8], frame: &Frame, record: &Record) -> Result<Found, Sheet
             let [contest, constituency, station] = name.each_ref().map(|text| visible(text).into_owned());
             SheetError::NoStation { line, contest, constituency, station }
         })?;
-        let Row { contest, constituency, .. } = &frame.rows[*place];
+        let AuditRow { contest, constituency, .. } = &frame.rows[*place];
         let paper = columns.paper(contest, constituency).unwrap_or_default();
         let figures: Vec<usize> =
             paper.iter().map(|line| KEY_COLUMNS.len() + line.column).chain([names.len() - 1]).collect();
         if figures.iter().all(|column| cell(*column).is_empty()) {
             continue;
         }
-        for (Line { option, .. }, votes) in paper.iter().zip(&figures).filter(|_| columns.is_paired()) {
-            if cell::undo(cell(votes - 1)) != option.as_str().trim() {
-                return Err(SheetError::OtherOption {
-                    line,
-                    column: names[votes - 1].clone(),
-                    option: option.to_string(),
-                });
+        if columns.is_paired() {
+            for (Line { option, .. }, votes) in paper.iter().zip(&figures) {
+                if cell::undo(cell(votes - 1)) != option.as_str().trim() {
+                    return Err(SheetError::OtherOption {
+                        line,
+                        column: names[votes - 1].clone(),
+                        option: option.to_string(),
+                    });
+                }
             }
         }
         let number = |column: &usize| {

@@ -10,7 +10,7 @@ use serde_json::Value;
 
 use crate::audit::assess::{Conclusion, Found, RecountReason, assess, risk_after};
 use crate::audit::bounds::{SCALE, clean};
-use crate::audit::frame::{Frame, Row};
+use crate::audit::frame::{AuditRow, Frame};
 use crate::audit::plan::{MAX_DRAWS, Plan};
 use crate::audit::risk::Risk;
 use crate::audit::sampler::Seed;
@@ -48,7 +48,7 @@ fn frame(comparisons: &[(Vec<i128>, i128)], stations: &[(Vec<u64>, u64)]) -> Fra
             constant: *constant,
         },
     };
-    let row = |(place, (reported, most)): (usize, &(Vec<u64>, u64))| Row {
+    let row = |(place, (reported, most)): (usize, &(Vec<u64>, u64))| AuditRow {
         contest: contest.clone(),
         constituency: Id::nation(),
         region: None,

@@ -56,7 +56,7 @@ fn migrate_settings(election: &mut Election, parameters: &[StoredParameter]) -> 
     let quorum = stored("own-quorum").map(|text| Threshold::parse_parameter(text).ok_or_else(malformed)).transpose()?;
     let mut lists: BTreeMap<Id, ListSettings> = serde_json::from_slice(stored("own-lists").unwrap_or("{}").as_bytes())?;
     for contest in &mut election.contests {
-        contest.quorum = quorum.filter(|_| matches!(contest.kind, ContestKind::Custom(_)));
+        contest.quorum = if matches!(contest.kind, ContestKind::Custom(_)) { quorum } else { None };
         contest.lists = lists.remove(&contest.id).unwrap_or_default();
     }
     Ok(())
@@ -69,7 +69,8 @@ fn migrate_members(record: &mut Value) {
     let mappings = record.get_mut("mappings").and_then(Value::as_array_mut);
     for mapping in mappings.into_iter().flatten().filter_map(Value::as_object_mut) {
         migrate_mapping(mapping);
-        if let Some(decimals) = weight_decimals.filter(|_| mapping.get("layout").is_some_and(|layout| layout == "cvr"))
+        if let Some(decimals) = weight_decimals
+            && mapping.get("layout").is_some_and(|layout| layout == "cvr")
         {
             mapping.entry("weight_decimals").or_insert(json!(decimals));
         }

@@ -12,21 +12,21 @@ use std::path::Path;
 
 use jiff::Timestamp;
 use saylau_i18n::message::{Message, msg};
+use saylau_i18n::{Values, Words};
+use saylau_record::bundle::{Bundle, Form};
+use saylau_record::digest;
+use saylau_record::disk::write::Written;
+use saylau_record::error::Error;
+use saylau_record::record::Record;
+use saylau_record::state::State;
+use saylau_record::tables::results_csv;
 use saylau_tally::count::ContestCount;
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language};
 
 use crate::documents::ELECTION;
 use crate::verify::{StoredResult, verify_stored};
 use crate::verify_vote::is_vote;
 use crate::view::{annulments, status};
-use saylau_i18n::{Values, Words};
-use saylau_record::bundle::{Bundle, Form};
-use saylau_record::error::Error;
-use saylau_record::record::Record;
-use saylau_record::state::State;
-use saylau_record::write::Written;
-use saylau_record::{digest, results_csv};
 
 pub use self::rctab::rctab_summaries;
 
@@ -139,7 +139,7 @@ impl Source<'_> {
             let name: &'static str = rctab::FILE_PATTERN.replace('#', &number.to_string()).leak();
             files.push((name, format!("{summary:#}\n").into_bytes()));
         }
-        files.compact_sort_by_key(|(name, _)| *name);
+        files.sort_by_key(|(name, _)| *name);
         Ok(Bundle { form: &EXPORT, files })
     }
 

@@ -5,7 +5,7 @@
 
 use serde::Serialize;
 
-use crate::export::tables::{Column, Table};
+use crate::export::tables::{Column, ExportTable};
 use crate::export::{EXPORT, PACKAGE, Source, format_digest, nist};
 use crate::format::render_error;
 use saylau_i18n::{key, tr};
@@ -93,7 +93,7 @@ struct Reference {
 }
 
 /// Serialises `datapackage.json`. `report` is the content of the Common Data Format file, if any.
-pub(super) fn write(source: &Source, tables: &[Table], report: Option<&[u8]>) -> Result<Vec<u8>, Error> {
+pub(super) fn write(source: &Source, tables: &[ExportTable], report: Option<&[u8]>) -> Result<Vec<u8>, Error> {
     let record = source.record;
     let id = record.election.id.as_str();
     let is_name = |text: &str| text.bytes().all(|byte| matches!(byte, b'a'..=b'z' | b'0'..=b'9' | b'-' | b'.' | b'_'));
@@ -134,7 +134,7 @@ pub(super) fn write(source: &Source, tables: &[Table], report: Option<&[u8]>) ->
     Ok(bytes)
 }
 
-fn table_resource(table: &Table, source: &Source) -> Resource {
+fn table_resource(table: &ExportTable, source: &Source) -> Resource {
     let references = table.foreign_keys.iter().map(|reference| ForeignKey {
         fields: reference.key,
         reference: Reference { resource: reference.table, fields: reference.key },

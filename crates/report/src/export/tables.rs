@@ -2,10 +2,11 @@
 //! so that tables can be concatenated.
 
 use csv::Writer;
-
-use saylau_record::cell;
+use saylau_record::canonical::put_number;
+use saylau_record::error::Error;
 use saylau_record::record::Record;
-use saylau_record::results_csv::heading;
+use saylau_record::tables::cell;
+use saylau_record::tables::results_csv::heading;
 use saylau_tally::annulment::AnnulledStation;
 use saylau_tally::count::{Account, StationCount};
 use saylau_tally::election::{Contest, Role};
@@ -18,11 +19,9 @@ use crate::export::Source;
 use crate::format::{csv_writer, render_error};
 use crate::outcome_csv;
 use crate::view::lookup;
-use saylau_record::canonical::put_number;
-use saylau_record::error::Error;
 
 /// A table and its metadata for `datapackage.json`.
-pub(super) struct Table {
+pub(super) struct ExportTable {
     pub(super) file: &'static str,
     /// The message key of the title.
     pub(super) title: &'static str,
@@ -80,7 +79,7 @@ fn station_columns() -> Vec<Column> {
 }
 
 /// Builds all tables, the most important first.
-pub(super) fn build_all(source: &Source) -> Result<Vec<Table>, Error> {
+pub(super) fn build_all(source: &Source) -> Result<Vec<ExportTable>, Error> {
     let mut tables =
         vec![votes_table(source), ballots_table(source), options_table(source), outcome_table(source.record)];
     tables.extend((!source.record.parts.figures.is_empty()).then(|| parts_table(source.record)));
@@ -91,7 +90,7 @@ pub(super) fn build_all(source: &Source) -> Result<Vec<Table>, Error> {
 }
 
 /// Builds `outcome.csv`, as it is in the result. It has no key, because two candidates may have the same name.
-fn outcome_table(record: &Record) -> Result<Table, Error> {
+fn outcome_table(record: &Record) -> Result<ExportTable, Error> {
     let decimal = |name, title| Column { kind: "number", ..Column::text(name, title).optional() };
     let columns = vec![
         Column::text("contest", "stations-contest"),
@@ -105,11 +104,11 @@ fn outcome_table(record: &Record) -> Result<Table, Error> {
         Column::number("seats", "column-seats").optional(),
     ];
     let bytes = outcome_csv(record)?;
-    Ok(Table { file: outcome_csv::FILE, title: "column-outcome", columns, key: &[], foreign_keys: &[], bytes })
+    Ok(ExportTable { file: outcome_csv::FILE, title: "column-outcome", columns, key: &[], foreign_keys: &[], bytes })
 }
 
 /// Builds `annulled.csv`, with a row for each figure of an annulled station. No other table has these figures.
-fn annulled_table(record: &Record) -> Result<Table, Error> {
+fn annulled_table(record: &Record) -> Result<ExportTable, Error> {
     let mut columns = station_columns();
     columns.extend([
         Column::number("annulment", "column-annulment"),
@@ -152,7 +151,7 @@ fn ballot_paper_columns() -> Vec<Column> {
 }
 
 /// Builds `parts.csv`, the summary table with a row for each lower commission and figure.
-fn parts_table(record: &Record) -> Result<Table, Error> {
+fn parts_table(record: &Record) -> Result<ExportTable, Error> {
     let mut columns = ballot_paper_columns();
     columns.extend([
         Column::text("part", "parts-commission"),
@@ -180,7 +179,7 @@ fn parts_table(record: &Record) -> Result<Table, Error> {
 }
 
 /// Builds `deputies.csv`, with a row for each named deputy of a list.
-fn deputies_table(record: &Record) -> Result<Table, Error> {
+fn deputies_table(record: &Record) -> Result<ExportTable, Error> {
     let mut columns = ballot_paper_columns();
     columns.extend([
         Column::text("option", "column-list"),
@@ -199,7 +198,7 @@ fn deputies_table(record: &Record) -> Result<Table, Error> {
 }
 
 /// Builds `votes.csv`, with a row for each station and option.
-fn votes_table(source: &Source) -> Result<Table, Error> {
+fn votes_table(source: &Source) -> Result<ExportTable, Error> {
     let mut columns = station_columns();
     columns.extend([Column::text("option", "column-option"), Column::number("votes", "column-votes")]);
     let mut table = TableWriter::new("votes.csv", columns)?;
@@ -217,7 +216,7 @@ fn votes_table(source: &Source) -> Result<Table, Error> {
 
 /// Builds `ballots.csv`, with a row for each station and a column for every account, whether or not the election
 /// reports it.
-fn ballots_table(source: &Source) -> Result<Table, Error> {
+fn ballots_table(source: &Source) -> Result<ExportTable, Error> {
     let mut columns = station_columns();
     columns.push(Column::number("stations", "column-stations"));
     let line = |account: Account| Column::number(account.name(), &format!("account-{}", account.name())).optional();
@@ -236,7 +235,7 @@ fn ballots_table(source: &Source) -> Result<Table, Error> {
 
 /// Builds `options.csv`, with the options of each ballot paper. Option identifiers are unique only within a ballot
 /// paper.
-fn options_table(source: &Source) -> Result<Table, Error> {
+fn options_table(source: &Source) -> Result<ExportTable, Error> {
     let bare = |name, is_required| Column { name, title: None, kind: "string", is_required };
     let mut columns = ballot_paper_columns();
     columns.push(Column::text("option", "column-option"));
@@ -326,8 +325,15 @@ impl TableWriter {
         title: &'static str,
         key: &'static [&'static str],
         foreign_keys: &'static [&'static Reference],
-    ) -> Result<Table, Error> {
+    ) -> Result<ExportTable, Error> {
         let Self { file, columns, writer, .. } = self;
-        Ok(Table { file, title, columns, key, foreign_keys, bytes: writer.into_inner().map_err(render_error(file))? })
+        Ok(ExportTable {
+            file,
+            title,
+            columns,
+            key,
+            foreign_keys,
+            bytes: writer.into_inner().map_err(render_error(file))?,
+        })
     }
 }

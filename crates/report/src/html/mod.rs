@@ -120,7 +120,7 @@ struct Part<'a> {
     /// The corrections, if any.
     corrections: Option<CorrectionsView>,
     annulled: Vec<AnnulledFigures>,
-    accepted_below: Vec<AcceptedRow>,
+    accepted_by_lower: Vec<AcceptedRow>,
     inputs: InputsView,
     record_sha256: &'a str,
     /// The applicable law. A second sentence notes if a different edition was in force on election day.
@@ -147,7 +147,7 @@ impl Part<'_> {
 
     /// Returns the single ballot paper that decides the election, if there is one.
     fn lead(&self) -> Option<&ConstituencyView> {
-        self.contests.first().filter(|_| self.has_lead).and_then(ContestView::only)
+        if self.has_lead { self.contests.first().and_then(ContestView::only) } else { None }
     }
 
     fn certain(&self) -> Option<&Certain> {
@@ -173,7 +173,7 @@ impl Part<'_> {
 
     /// Returns the anchor suffix and the message key of each section of the page.
     fn contents(&self) -> Vec<(&'static str, &'static str)> {
-        let only_contest = self.contests.first().filter(|_| self.single());
+        let only_contest = if self.single() { self.contests.first() } else { None };
         let decided = only_contest.and_then(ContestView::only);
         let sections = [
             ("certain", key!("section-certain"), self.certain().is_some()),
@@ -221,7 +221,13 @@ pub(crate) fn render_report(record: &Record, stations: Stations, signed: &[Id], 
             let title = titles::election(&record.election, &words);
             shared = (format!("{} {title}", headline.first), join_sentences(title, &headline.stand));
         }
-        parts.push(render_part(record, (signed, alone), (&headline, chamber), stations.number, &words, &sha256)?);
+        parts.push(render_part(
+            record,
+            (signed, alone),
+            Summary { headline: &headline, chamber, stations: stations.number },
+            &words,
+            &sha256,
+        )?);
     }
     let head = PageHead { title: &shared.0, description: &shared.1, custom_style: Palette::new(record).css() };
     render_page(&head, |words| banner(record, words), parts, EmbeddedData::Stations(stations))
@@ -313,11 +319,17 @@ fn banner_style(banner: impl Fn(&Words) -> Option<String>) -> Option<String> {
     Some(format!("@page {{ @top-right {{ content: \"{quoted}\"; font: bold 8pt sans-serif; color: #a32020; }} }}"))
 }
 
+/// What the top of a report shows.
+struct Summary<'a> {
+    headline: &'a Headline,
+    chamber: Option<Chamber>,
+    stations: u64,
+}
+
 fn render_part(
     record: &Record,
     (signed, alone): (&[Id], bool),
-    (headline, chamber): (&Headline, Option<Chamber>),
-    stations: u64,
+    Summary { headline, chamber, stations }: Summary,
     words: &Words,
     record_sha256: &str,
 ) -> Result<String, Error> {
@@ -329,7 +341,7 @@ fn render_part(
     let lead = in_order.first().map(|(_, contest, _)| *contest);
     // The page is rendered before anyone signs, and again after each signature.
     let state = State::with_signers(record, signed.len());
-    let waiting = record.certainty.first().filter(|_| record.certainty.len() == 1);
+    let waiting = if record.certainty.len() == 1 { record.certainty.first() } else { None };
     let progress = match state {
         State::Counting(Progress { counted, stations: Some(all) }) => {
             let voters = waiting.map(|entry| tr!(words, "certain-voters", voters = entry.voters));
@@ -385,7 +397,7 @@ fn render_part(
         commission: record.commission.as_ref().map(|commission| CommissionView::new(commission, signed, words)),
         corrections: CorrectionsView::new(record, words),
         annulled: AnnulledFigures::all(record, words),
-        accepted_below: lower_commissions::accepted_rows(record, words),
+        accepted_by_lower: lower_commissions::accepted_rows(record, words),
         inputs,
         record_sha256,
         law: law::sentences(record, words),

@@ -7,15 +7,16 @@ use std::borrow::Borrow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use serde::ser::{Serialize, Serializer};
-
-use saylau_record::base64;
+use saylau_i18n::{Values, Words, key};
+use saylau_record::error::Error;
+use saylau_record::record::Record;
+use saylau_record::signing::base64;
 use saylau_tally::count::{Account, ContestCount};
 use saylau_tally::election::{Constituency, Contest};
 use saylau_tally::expected::MissingStation;
 use saylau_tally::outcome::Determination;
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language, Text};
+use serde::ser::{Serialize, Serializer};
 
 use super::packed::{self, Predictor};
 use crate::format::render_error;
@@ -25,9 +26,6 @@ use crate::view::near_threshold::NearThreshold;
 use crate::view::regions::base_is_all_ballots;
 use crate::view::titles::{self, in_all_languages};
 use crate::view::{lookup, rounds, standing};
-use saylau_i18n::{Values, Words, key};
-use saylau_record::error::Error;
-use saylau_record::record::Record;
 
 /// The message keys that the script uses. Their messages may contain `{name}` placeholders.
 const MESSAGE_KEYS: [&str; 19] = [
@@ -114,7 +112,7 @@ impl Serialize for Name {
 }
 
 /// The location and figures of one station.
-struct Row<'a> {
+struct StationRow<'a> {
     station: &'a Id,
     region: i64,
     constituency: i64,
@@ -133,7 +131,12 @@ pub(crate) fn stations(record: &Record, counts: &[impl Borrow<ContestCount>]) ->
     for (_, contest, result) in rounds::display_order(record) {
         let empty = ContestCount { contest: contest.id.clone(), stations: Vec::new() };
         let count = counts.iter().map(Borrow::borrow).find(|count| count.contest == contest.id).unwrap_or(&empty);
-        contests.push(pack_contest(record, contest, &result.determinations, count, &numbers, &mut bytes));
+        contests.push(pack_contest(
+            record,
+            ContestResult { contest, determinations: &result.determinations, count },
+            &numbers,
+            &mut bytes,
+        ));
     }
     let number = contests.iter().map(|contest| contest.stations).max().unwrap_or(0) as u64;
     let names = Names {
@@ -162,12 +165,18 @@ fn regions<'a>(record: &'a Record, counts: &'a [impl Borrow<ContestCount>]) -> V
     regions
 }
 
+/// A contest with its outcomes and figures.
+#[derive(Clone, Copy)]
+struct ContestResult<'a> {
+    contest: &'a Contest,
+    determinations: &'a [Determination],
+    count: &'a ContestCount,
+}
+
 /// Encodes the figures of a contest into `bytes` and returns their labels.
 fn pack_contest(
     record: &Record,
-    contest: &Contest,
-    determinations: &[Determination],
-    count: &ContestCount,
+    ContestResult { contest, determinations, count }: ContestResult,
     regions: &BTreeMap<&Id, i64>,
     bytes: &mut Vec<u8>,
 ) -> ContestNames {
@@ -191,7 +200,7 @@ fn pack_contest(
     let max_options = contest.constituencies.iter().map(|constituency| constituency.options.len()).max().unwrap_or(0);
     let mut encoder = packed::Columns::default();
     let columns = (0..3 + accounts.len() + max_options).map(|place| {
-        let cell = |row: &Row| match place {
+        let cell = |row: &StationRow| match place {
             0 => row.region,
             1 => row.constituency,
             2 => i64::from(row.counted),
@@ -235,11 +244,11 @@ fn rows<'a>(
     missing: &[&'a MissingStation],
     accounts: &[Account],
     regions: &BTreeMap<&Id, i64>,
-) -> Vec<Row<'a>> {
+) -> Vec<StationRow<'a>> {
     let ballots: BTreeMap<&Id, i64> =
         contest.constituencies.iter().map(|constituency| &constituency.id).zip(1..).collect();
     let region = |region: Option<&Id>| region.and_then(|id| regions.get(id)).copied().unwrap_or(0);
-    let counted = count.stations.iter().map(|station| Row {
+    let counted = count.stations.iter().map(|station| StationRow {
         station: &station.station,
         region: region(station.region.as_ref()),
         constituency: ballots.get(&station.constituency).copied().unwrap_or(0),
@@ -250,21 +259,22 @@ fn rows<'a>(
             .collect(),
         votes: &station.count.votes,
     });
-    let missing = missing.iter().map(|station| Row {
-        station: &station.station,
-        region: region(station.region.as_ref()),
-        constituency: station.constituency.as_ref().and_then(|id| ballots.get(id)).copied().unwrap_or(0),
-        counted: false,
-        accounts: accounts
-            .iter()
-            .map(|account| {
-                station.on_list.filter(|_| *account == Account::OnList).map_or(0, |sum| clamp_figure(sum) + 1)
-            })
-            .collect(),
-        votes: &[],
-    });
+    let missing =
+        missing.iter().map(|station| StationRow {
+            station: &station.station,
+            region: region(station.region.as_ref()),
+            constituency: station.constituency.as_ref().and_then(|id| ballots.get(id)).copied().unwrap_or(0),
+            counted: false,
+            accounts: accounts
+                .iter()
+                .map(|account| {
+                    if *account == Account::OnList { station.on_list.map_or(0, |sum| clamp_figure(sum) + 1) } else { 0 }
+                })
+                .collect(),
+            votes: &[],
+        });
     let mut rows: Vec<_> = counted.chain(missing).collect();
-    rows.compact_sort_by_key(|row| row.station);
+    rows.sort_by_key(|row| row.station);
     rows
 }
 

@@ -116,7 +116,7 @@ fn render_part(record: &VoteRecord, language: Language, record_sha256: &str) -> 
         banner: if record.provisional { provisional_reasons(record, words) } else { Vec::new() },
         motion: record.title.is_some().then(|| motion_name(record, words)),
         outcome: outcome(decision, words),
-        minutes: minutes(record.title.as_ref(), decision, &[], words).filter(|_| !record.provisional),
+        minutes: if record.provisional { None } else { minutes(record.title.as_ref(), decision, &[], words) },
         open: decision.outcome == VoteOutcome::Unresolved,
         reasons: if reached { Vec::new() } else { to_sentences(&decision.reasons) },
         signed: record.motion.rule().voters == Voters::Together,

@@ -34,7 +34,7 @@ impl Lines {
 
 /// One ballot paper at one station.
 #[derive(Clone)]
-pub(super) struct Row<'e> {
+pub(super) struct StationPaper<'e> {
     /// The indices of the contest and the station in the counts.
     pub(super) at: (usize, usize),
     pub(super) contest: &'e Id,
@@ -57,7 +57,7 @@ pub(super) fn rows<'e>(
     counts: &'e [ContestCount],
     merged: &[MergedRow],
     key: fn(&str) -> String,
-) -> Vec<Row<'e>> {
+) -> Vec<StationPaper<'e>> {
     let merged: BTreeMap<_, _> =
         merged.iter().map(|row| ((&row.contest, &row.constituency, &row.row), &row.stations)).collect();
     let keys = |id: &Id, name: &Text| -> Keys {
@@ -69,7 +69,7 @@ pub(super) fn rows<'e>(
     for (number, count) in counts.iter().enumerate() {
         let Some(contest) = election.contest(&count.contest) else { continue };
         let option_keys = |option: &BallotOption| {
-            let party = election.party_of(option).filter(|_| contest.is_of_lists());
+            let party = if contest.is_of_lists() { election.party_of(option) } else { None };
             &keys(&option.id, &option.name) | &party.map_or_default(|party| keys(&party.id, &party.name))
         };
         let describe = |paper: &'e Constituency| {
@@ -86,7 +86,7 @@ pub(super) fn rows<'e>(
                 station.region.as_ref().map(|id| regions.get(id).cloned().unwrap_or_else(|| [key(id.as_str())].into()));
             for (index, id) in members.map_or(std::slice::from_ref(&station.station), |ids| ids).iter().enumerate() {
                 let mut parts = id.as_str().rsplit('/');
-                rows.push(Row {
+                rows.push(StationPaper {
                     at: (number, at),
                     contest: &contest.id,
                     paper,
@@ -111,7 +111,7 @@ fn strip_label(station: &str) -> &str {
     if is_labelled && !number.is_empty() { number } else { station }
 }
 
-impl<'e> Row<'e> {
+impl<'e> StationPaper<'e> {
     /// Returns this row with other figures.
     pub(super) fn with_station(&self, station: &'e StationCount) -> Self {
         Self { station, ..self.clone() }
@@ -119,14 +119,14 @@ impl<'e> Row<'e> {
 
     /// Returns `true` if this ballot paper has at least half of the options in `other`, not counting unknown options
     /// without votes. "Against all" is ignored, since any paper may have it.
-    fn has_similar_ballot(&self, other: &Row) -> bool {
+    fn has_similar_ballot(&self, other: &StationPaper) -> bool {
         let lines = (0..other.paper.options.len()).filter(|line| other.paper.options[*line].role != Role::AgainstAll);
         let (known, unknown): (Vec<_>, Vec<_>) = lines.partition(|line| self.matching_option(other, *line).is_some());
         known.len() >= unknown.iter().filter(|line| other.station.count.votes[**line] > 0).count().max(1)
     }
 
     /// Returns the index of the unique option on this ballot paper that matches option `line` of `other`.
-    pub(super) fn matching_option(&self, other: &Row, line: usize) -> Option<usize> {
+    pub(super) fn matching_option(&self, other: &StationPaper, line: usize) -> Option<usize> {
         let theirs = &other.paper.options[line];
         let is_answer = matches!(theirs.role, Role::Yes | Role::No | Role::AgainstAll);
         let named = other.lines.names[line].iter().filter_map(|name| self.lines.by_name.get(name));
@@ -140,7 +140,7 @@ impl<'e> Row<'e> {
     /// Scores how well `other` matches this row: by options with votes, then by places, then by having the same set of
     /// options, which distinguishes a runoff from its first round. Options without votes may belong to other
     /// constituencies.
-    fn match_score(&self, other: &Row) -> [usize; 5] {
+    fn match_score(&self, other: &StationPaper) -> [usize; 5] {
         let names: Vec<usize> =
             (0..other.paper.options.len()).filter(|line| self.matching_option(other, *line).is_some()).collect();
         let voted = names.iter().filter(|line| other.station.count.votes[**line] > 0).count();
@@ -157,12 +157,12 @@ impl<'e> Row<'e> {
 /// The rows of a result, indexed by station name or number.
 #[derive(Default)]
 pub(super) struct Stations<'r> {
-    by_name: BTreeMap<&'r str, Vec<&'r Row<'r>>>,
+    by_name: BTreeMap<&'r str, Vec<&'r StationPaper<'r>>>,
     places: BTreeSet<&'r String>,
 }
 
 impl<'r> Stations<'r> {
-    pub(super) fn from_rows(rows: impl Iterator<Item = &'r Row<'r>>) -> Self {
+    pub(super) fn from_rows(rows: impl Iterator<Item = &'r StationPaper<'r>>) -> Self {
         let mut all = Self::default();
         for row in rows {
             all.by_name.entry(&row.station_key).or_default().push(row);
@@ -173,7 +173,7 @@ impl<'r> Stations<'r> {
 
     /// Returns the rows that best match an observer's row. Station numbers restart in each region, so a station in
     /// another region never matches.
-    pub(super) fn find(&self, theirs: &Row) -> Vec<&'r Row<'r>> {
+    pub(super) fn find(&self, theirs: &StationPaper) -> Vec<&'r StationPaper<'r>> {
         let namesakes = self.by_name.get(theirs.station_key.as_str()).into_iter().flatten();
         let known = || theirs.places.iter().filter(|place| self.places.contains(place));
         let in_same_place = namesakes.filter(|row| row.places.is_empty() || known().all(|place| row.is_in(place)));

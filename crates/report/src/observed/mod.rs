@@ -18,7 +18,7 @@ use saylau_tally::text::{Id, Language};
 
 use crate::comparison::LoadedResult;
 
-use matching::{Row, Stations};
+use matching::{StationPaper, Stations};
 use outcomes::ChangedOutcome;
 
 /// A comparison of an observer's figures with a result.
@@ -151,7 +151,7 @@ impl Observation {
 
     /// Compares a merged row with the sum of the observer's rows for its stations. `members` pairs each station in the
     /// result with the observer's row.
-    fn compare_merged(&mut self, members: &[(&Row, Row)], count: &mut Count) {
+    fn compare_merged(&mut self, members: &[(&StationPaper, StationPaper)], count: &mut Count) {
         let (ours, theirs) = &members[0];
         let distinct: BTreeSet<_> = members.iter().map(|(ours, _)| ours.member).collect();
         let is_whole = distinct.len() == members.len()
@@ -167,7 +167,7 @@ impl Observation {
 
     /// Compares one row and copies the differing figures into `count`. Equal figures are not copied, so a second
     /// copy of the protocol cannot undo a difference.
-    fn compare(&mut self, ours: &Row, theirs: &Row, count: &mut Count) {
+    fn compare(&mut self, ours: &StationPaper, theirs: &StationPaper, count: &mut Count) {
         let (before, mut is_complete) = (self.differences.len(), true);
         for (line, &observed) in theirs.station.count.votes.iter().enumerate() {
             if let Some(index) = ours.matching_option(theirs, line) {
@@ -183,7 +183,9 @@ impl Observation {
         }
         for (&account, observed) in theirs.station.count.accounts.iter() {
             let is_reported_by_all = observed.stations == theirs.station.count.stations;
-            if let Some(result) = self.published_account(ours, account).filter(|_| is_reported_by_all) {
+            if let Some(result) = self.published_account(ours, account)
+                && is_reported_by_all
+            {
                 if observed.sum != result {
                     count.accounts.insert(account, Figure { sum: observed.sum, stations: count.stations });
                 }
@@ -201,7 +203,7 @@ impl Observation {
 
     /// Returns a protocol line of a station in the result. If each ballot has one vote, the valid ballots and the
     /// ballots in the boxes follow from the other figures.
-    fn published_account(&self, row: &Row, account: Account) -> Option<u64> {
+    fn published_account(&self, row: &StationPaper, account: Account) -> Option<u64> {
         let count = &row.station.count;
         count.account(account).or_else(|| {
             self.record.election.contest(row.contest).filter(|contest| contest.votes_each == 1)?;
@@ -214,7 +216,7 @@ impl Observation {
         })
     }
 
-    fn record_figure(&mut self, row: &Row, figure: Corrected, result: u64, observed: u64) {
+    fn record_figure(&mut self, row: &StationPaper, figure: Corrected, result: u64, observed: u64) {
         self.figures_compared += 1;
         if result != observed {
             let (contest, constituency, station) =

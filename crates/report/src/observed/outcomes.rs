@@ -8,7 +8,6 @@ use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::Election;
 use saylau_tally::law::{ContestResult, decide_election};
 use saylau_tally::outcome::Outcome;
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 /// An outcome that the observer's figures would change.
@@ -85,7 +84,7 @@ fn normalize(outcome: &Outcome) -> Outcome {
         Outcome::Runoff { between } => between.sort(),
         Outcome::Seats { seats, .. } => {
             seats.retain(|list| list.seats > 0);
-            seats.compact_sort_by(|a, b| a.option.cmp(&b.option));
+            seats.sort_by(|a, b| a.option.cmp(&b.option));
         }
         _ => {}
     }

@@ -92,9 +92,9 @@ fn correction_sections(record: &Record, rows: &[CorrectionRow], words: &Words) -
                 .chain(table),
         )
     };
-    let acts =
+    let decisions =
         rows.chunk_by(|a, b| (&a.part, &a.author, &a.date, &a.reason) == (&b.part, &b.author, &b.date, &b.reason));
-    acts.map(to_section).collect()
+    decisions.map(to_section).collect()
 }
 
 /// Returns the new protocols and the corrections, followed by their effect on the totals and outcomes.
@@ -142,9 +142,9 @@ fn lower_acceptance_sections(record: &Record, words: &Words) -> Vec<Section> {
         )
     };
     let rows = lower_commissions::accepted_rows(record, words);
-    let acts =
+    let decisions =
         rows.chunk_by(|a, b| (&a.part, &a.author, &a.date, &a.reason) == (&b.part, &b.author, &b.date, &b.reason));
-    acts.map(to_section).collect()
+    decisions.map(to_section).collect()
 }
 
 fn acceptance_sections(record: &Record, words: &Words) -> Vec<Section> {
@@ -156,8 +156,9 @@ fn acceptance_sections(record: &Record, words: &Words) -> Vec<Section> {
         let rows = all.iter().flat_map(|acceptance| covered_findings(record, acceptance, words));
         Section::new([act].into_iter().chain(Block::table(ACCEPTED_COLUMNS, rows, words)))
     };
-    let acts = record.acceptances.chunk_by(|a, b| (&a.author, a.date, &a.reason) == (&b.author, b.date, &b.reason));
-    let mut sections: Vec<Section> = acts.map(to_section).collect();
+    let decisions =
+        record.acceptances.chunk_by(|a, b| (&a.author, a.date, &a.reason) == (&b.author, b.date, &b.reason));
+    let mut sections: Vec<Section> = decisions.map(to_section).collect();
     if let Some(last) = sections.last_mut() {
         last.blocks.extend(unlisted_totals(record, words));
         let rows = record.findings.rows_set_aside;
@@ -171,7 +172,7 @@ fn acceptance_sections(record: &Record, words: &Words) -> Vec<Section> {
 fn covered_findings(record: &Record, acceptance: &Acceptance, words: &Words) -> Vec<[String; 3]> {
     let election = &record.election;
     let row = |contest: Option<&Id>, station: Option<&Id>, message: String| {
-        let contest = contest.and_then(|id| election.contest(id)).filter(|_| election.contests.len() > 1);
+        let contest = if election.contests.len() > 1 { contest.and_then(|id| election.contest(id)) } else { None };
         let contest = contest.map(|contest| titles::contest(election, contest, words));
         [contest.unwrap_or_default(), station.map_or_default(Id::to_string), message]
     };

@@ -6,7 +6,6 @@ use saylau_record::record::Record;
 use saylau_sources::natural::natural;
 use saylau_tally::count::Count;
 use saylau_tally::finding::Severity;
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use super::blocks::{Block, Column, Section, prepend_heading};
@@ -15,7 +14,7 @@ use super::reading;
 use crate::view::contest::{ConstituencyView, ballot_order, format_share, region_name, threshold};
 use crate::view::parts::PartsTable;
 use crate::view::regions::{base, base_is_all_ballots, pooled_note};
-use crate::view::steps::{self, Sentence, Table};
+use crate::view::steps::{self, Sentence, StepTable};
 
 /// The number of regions that fit across a sheet.
 const REGIONS_PER_TABLE: usize = 3;
@@ -95,14 +94,14 @@ fn region_sections(part: &ContestPart, race: &Race) -> Vec<Section> {
     let sums = record.sums.iter().find(|sums| sums.contest == contest.id);
     let mut counts: Vec<_> = sums.and_then(|sums| sums.regions.get(&race.paper.id)).into_iter().flatten().collect();
     let place = |id: &Id| record.election.regions.iter().position(|region| region.id == *id).unwrap_or(usize::MAX);
-    counts.compact_sort_by(|(a, _), (b, _)| place(a).cmp(&place(b)).then_with(|| natural(a.as_str(), b.as_str())));
+    counts.sort_by(|(a, _), (b, _)| place(a).cmp(&place(b)).then_with(|| natural(a.as_str(), b.as_str())));
     let table = |chunk: &[(&Id, &Count)]| {
         let names = chunk.iter().map(|(id, _)| region_name(&record.election, id, words));
         let counts: Vec<&Count> = chunk.iter().map(|(_, count)| *count).collect();
         let head = [tr!(words, "column-region")].into_iter().chain(names).collect();
         Section::new([Block::numbers(head, region_rows(part, race, &counts))])
     };
-    let pooled = pooled_note(record, &contest.id, &race.paper.id, words).filter(|_| !counts.is_empty());
+    let pooled = if counts.is_empty() { None } else { pooled_note(record, &contest.id, &race.paper.id, words) };
     counts.chunks(REGIONS_PER_TABLE).map(table).chain(pooled.map(|note| Section::new([Block::note(note)]))).collect()
 }
 
@@ -172,7 +171,7 @@ fn step_blocks(step: &steps::Block, words: &Words) -> Vec<Block> {
 }
 
 fn captioned_table<Row, const N: usize>(
-    table: &Table<Row>,
+    table: &StepTable<Row>,
     keys: [&str; N],
     cells: impl Fn(&Row) -> [&str; N],
     words: &Words,

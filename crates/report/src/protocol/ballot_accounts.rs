@@ -20,7 +20,7 @@ impl ContestPart<'_> {
         let is_known = count.account(Account::Issued).is_some() || !assumptions::lacks_invalid(record, contest);
         // Prefer the quorum's share, which is never rounded onto its threshold.
         let turnout = quorum.filter(|quorum| quorum.is_turnout).map(|quorum| quorum.share.clone());
-        let turnout = turnout.or_else(|| accounts::turnout(contest, count, words)).filter(|_| is_known);
+        let turnout = if is_known { turnout.or_else(|| accounts::turnout(contest, count, words)) } else { None };
         let turnout = turnout.map(|share| [tr!(words, "accounts-turnout"), share, String::new()]);
         Block::table([(Column::Text, ""), (Column::Figure, ""), (Column::Note, "")], rows.chain(turnout), words)
     }
@@ -33,12 +33,12 @@ impl ContestPart<'_> {
         }
         let lacks_invalid = assumptions::lacks_invalid(record, contest);
         let is_summed = count.account(Account::InBoxes).is_none() && !lacks_invalid;
-        let cast = accounts::ballots_cast(contest, count).filter(|_| is_summed);
+        let cast = if is_summed { accounts::ballots_cast(contest, count) } else { None };
         let mut whole = count.clone();
         if let Some(sum) = accounts::valid_ballots(contest, count) {
             whole.accounts.insert(Account::Valid, Figure { sum, stations: count.stations });
         }
-        let stations = accounts::station_count(count).filter(|_| self.has_stations);
+        let stations = if self.has_stations { accounts::station_count(count) } else { None };
         let mut lines: Vec<_> = stations.map(|number| (tr!(words, "protocol-stations"), number)).into_iter().collect();
         for row in accounts::rows(contest, &whole, Abstentions::new(&record.mappings, &contest.id), words) {
             if row.account == Account::Invalid {

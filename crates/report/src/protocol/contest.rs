@@ -7,7 +7,7 @@ use saylau_record::record::Record;
 use saylau_tally::count::Count;
 use saylau_tally::election::{Constituency, Contest, ContestKind};
 use saylau_tally::law::ContestResult;
-use saylau_tally::outcome::{Determination, Step};
+use saylau_tally::outcome::{Determination, Step, StepKey};
 
 use super::blocks::{Block, Column, Section, prepend_heading, spell_number};
 use super::reading::strip_advice;
@@ -15,7 +15,7 @@ use crate::view::accounts;
 use crate::view::contest::{ConstituencyView, ContestView, ballot_order, format_share};
 use crate::view::list_results::ListResults;
 use crate::view::palette::Palette;
-use crate::view::ranked::Table;
+use crate::view::ranked::RoundsTable;
 
 /// The maximum number of constituencies in the signed text. With more, the figures move to an annex to keep the text
 /// readable.
@@ -167,7 +167,7 @@ impl<'r> ContestPart<'r> {
         }
         let names = Names::new(&record.election, &contest.id, &race.paper.id, words);
         let steps =
-            |first: &'static str| race.determination.steps.iter().filter(move |step| step.key.starts_with(first));
+            |is_wanted: fn(&StepKey) -> bool| race.determination.steps.iter().filter(move |step| is_wanted(&step.key));
         let row = |step: &Step| {
             let compared = step.comparison?;
             let [yes, all] = [compared.part, compared.whole].map(|number| words.whole(number));
@@ -184,14 +184,14 @@ impl<'r> ContestPart<'r> {
         ];
         let format_step = |step| words.cite(&wording::step(step, &names, words), &step.citation);
         let mut blocks = vec![Block::heading(tr!(words, "protocol-majority-of-regions"))];
-        blocks.extend(Block::table(columns, steps("region-").filter_map(row), words));
-        blocks.extend(steps("regions-").map(format_step).map(Block::text));
+        blocks.extend(Block::table(columns, steps(StepKey::is_region).filter_map(row), words));
+        blocks.extend(steps(StepKey::is_all_regions).map(format_step).map(Block::text));
         (blocks.len() > 1).then(|| Section::new(blocks))
     }
 }
 
 /// Renders several rounds of a ranked count side by side.
-fn rounds_table(table: &Table, words: &Words) -> Block {
+fn rounds_table(table: &RoundsTable, words: &Words) -> Block {
     let rows = table.rows.iter();
     let rows =
         rows.map(|row| [&row.name].into_iter().chain(row.cells.iter().map(|cell| &cell.votes)).cloned().collect());

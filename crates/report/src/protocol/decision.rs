@@ -104,7 +104,8 @@ fn summary_blocks(record: &Record, words: &Words) -> Vec<Block> {
     ];
     blocks.extend(Block::table(columns, seats, words));
     let has_stations = record.election.contests.iter().any(|contest| places::are_stations(record, contest));
-    let stations = status::coverage_note(record, words).filter(|_| has_stations || record.election.part.is_some());
+    let stations =
+        if has_stations || record.election.part.is_some() { status::coverage_note(record, words) } else { None };
     blocks.extend(law::sentences(record, words).into_iter().chain(stations).map(Block::note));
     blocks
 }

@@ -55,7 +55,9 @@ impl ContestPart<'_> {
         }
         blocks.extend(self.place().map(Block::text));
         blocks.extend(view.day.as_ref().map(|day| line(key!("protocol-day"), day)));
-        blocks.extend(view.kind.as_ref().filter(|_| !is_by_law && is_one_of_many).map(Block::text));
+        if !is_by_law && is_one_of_many {
+            blocks.extend(view.kind.as_ref().map(Block::text));
+        }
         blocks
     }
 
@@ -85,7 +87,10 @@ impl ContestPart<'_> {
         let election_title = Some(titles::election(&self.record.election, self.words));
         let election_title =
             election_title.filter(|title| self.record.results.len() == 1 && (is_referendum || title.contains('?')));
-        let mut given = self.distinct_title().into_iter().chain(election_title).filter(|_| is_question(self.contest));
+        let mut given = (is_question(self.contest))
+            .then(|| self.distinct_title().into_iter().chain(election_title))
+            .into_iter()
+            .flatten();
         given.find(|title| title.contains('?') || !mentions_referendum(title))
     }
 

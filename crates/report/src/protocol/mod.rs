@@ -16,19 +16,19 @@ mod signing;
 #[cfg(test)]
 pub(crate) mod tests;
 
-use serde::Serialize;
-
-use saylau_i18n::{Words, tr};
-use saylau_record::record::Record;
-use saylau_record::signatures::Signatures;
-use saylau_record::state::State;
-use saylau_tally::text::Language;
-
-use crate::view::palette::Palette;
-use crate::view::{lower_commissions, notices, rounds, status, titles};
 use annexes::Annexes;
 use blocks::{Block, Section};
 use contest::ContestPart;
+use saylau_i18n::{Words, tr};
+use saylau_record::record::Record;
+use saylau_record::signing::signatures::Signatures;
+use saylau_record::state::State;
+use saylau_tally::text::Language;
+use serde::Serialize;
+
+use crate::view::palette::Palette;
+use crate::view::{lower_commissions, notices, rounds, status, titles};
+
 pub use page::protocol_page;
 
 /// The translated content of a protocol.

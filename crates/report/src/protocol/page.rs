@@ -3,8 +3,12 @@
 use std::path::Path;
 
 use askama::Template;
-
 use saylau_i18n::message::{Message, msg};
+use saylau_record::disk::result_file::result_file;
+use saylau_record::error::Error;
+use saylau_record::record::Record;
+use saylau_record::signing::signatures::Signatures;
+use saylau_record::{digest, reading};
 use saylau_tally::text::Language;
 
 use super::Protocol;
@@ -14,11 +18,6 @@ use crate::format::render_error;
 use crate::signing::first_failure;
 use crate::verify::verify;
 use crate::verify_vote::is_vote;
-use saylau_record::error::Error;
-use saylau_record::record::Record;
-use saylau_record::result_file::result_file;
-use saylau_record::signatures::Signatures;
-use saylau_record::{digest, reading};
 
 #[derive(Template)]
 #[template(path = "protocol.html")]

@@ -1,11 +1,11 @@
 //! The signature block of a protocol, including the status of digital signatures.
 
+use saylau_i18n::{Values, Words, key, tr};
+use saylau_record::signing::signatures::{Signatures, Standing};
 use saylau_tally::commission::{Commission, Member, Role};
 
 use super::blocks::{Block, Column};
 use crate::terminal::signatures::role_name;
-use saylau_i18n::{Values, Words, key, tr};
-use saylau_record::signatures::{Signatures, Standing};
 
 /// The signature lines to print if the record names no commission: three officers and four members (Law on Elections,
 /// Art. 10).

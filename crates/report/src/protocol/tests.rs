@@ -3,9 +3,11 @@
 use std::fs;
 use std::path::Path;
 
+use samples::Sample;
 use saylau_i18n::number_words::in_words;
 use saylau_record::record::read_record_at;
-use saylau_record::signatures::Standing;
+use saylau_record::signing::signatures::Standing;
+use saylau_testing::{Like, assert_like};
 
 use super::blocks::Column;
 use super::*;
@@ -13,9 +15,6 @@ use crate::documents::Documents;
 
 #[path = "../../tests/samples.rs"]
 mod samples;
-
-use samples::Sample;
-use saylau_testing::{Like, assert_like};
 
 fn record(sample: &Sample) -> Record {
     Documents::of(&sample.certification()).unwrap().record().clone()

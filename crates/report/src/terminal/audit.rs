@@ -1,7 +1,7 @@
 //! Renders an audit as text for a terminal.
 
 use saylau_record::audit::assess::{Conclusion, RecountReason};
-use saylau_record::audit::frame::{Frame, Row};
+use saylau_record::audit::frame::{AuditRow, Frame};
 use saylau_record::audit::plan::{MAX_DRAWS, Plan, costliest_assertion};
 use saylau_record::audit::record::{Audit, Difference, FILE};
 use saylau_record::record::Record;
@@ -147,7 +147,7 @@ impl<'a> AuditFormatter<'a> {
     }
 
     /// Returns the counting instruction for a row that combines several stations.
-    pub(crate) fn merged_note(&self, row: &Row) -> Option<String> {
+    pub(crate) fn merged_note(&self, row: &AuditRow) -> Option<String> {
         let merged = self.record.secrecy.merged.iter().find(|merged| {
             (&merged.contest, &merged.constituency, &merged.row) == (&row.contest, &row.constituency, &row.station)
         })?;
@@ -212,7 +212,7 @@ impl<'a> AuditFormatter<'a> {
 }
 
 /// Returns the name of a row's station, prefixed with its constituency unless that is the nation.
-pub(crate) fn station_label(row: &Row) -> String {
+pub(crate) fn station_label(row: &AuditRow) -> String {
     if row.constituency == Id::nation() {
         return row.station.to_string();
     }
@@ -231,7 +231,7 @@ mod tests {
         for source in [
             include_str!("audit.rs"),
             include_str!("../../templates/slips.html"),
-            include_str!("../../../cli/src/audit.rs"),
+            include_str!("../../../cli/src/commands/audit.rs"),
         ] {
             let source = source.split("#[cfg(test)]").next().unwrap_or_default();
             for key in source.split("\"audit-").skip(1).filter_map(|rest| rest.split('"').next()) {

@@ -5,7 +5,7 @@ use saylau_record::record::Record;
 use saylau_tally::count::Account;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::law::ContestResult;
-use saylau_tally::outcome::{Determination, Outcome};
+use saylau_tally::outcome::{Determination, Outcome, StepKey};
 
 use crate::terminal::table::{self, Align};
 use crate::terminal::votes::Round;
@@ -74,7 +74,7 @@ pub(super) fn lines(
         .determinations
         .iter()
         .find_map(|determination| contest::required_share(contest, determination, false, words));
-    let needed = share.filter(|_| !contest.is_of_lists());
+    let needed = if contest.is_of_lists() { None } else { share };
     let needed = needed.map(|share| tr!(words, "text-each-needed", bar = share));
     [above].into_iter().chain(table::lines(&rows, &columns)).chain(needed).filter(|line| !line.is_empty()).collect()
 }
@@ -105,7 +105,7 @@ fn short_outcome(round: &Round, words: &Words) -> Option<String> {
             (tr!(words, "text-runoff", options), round.votes_needed())
         }
         Outcome::NotValid => {
-            let missed = determination.steps.last().filter(|step| step.key == "quorum-missed")?.comparison?;
+            let missed = determination.steps.last().filter(|step| step.key == StepKey::QuorumMissed)?.comparison?;
             (tr!(words, "text-no-quorum"), missed.bar.least(missed.whole))
         }
         _ => return None,

@@ -1,13 +1,12 @@
 //! Renders eligibility verdicts and their reasons as text or CSV.
 
 use jiff::civil::Date;
-use saylau_parliament::eligibility::{Check, Examination, Right, Verdict};
-use saylau_tally::text::Language;
-
 use saylau_i18n::citation::cited;
 use saylau_i18n::{Values, Words, tr, wording};
 use saylau_parliament::answers::put;
-use saylau_record::cell::escape;
+use saylau_parliament::eligibility::{Check, Examination, Right, Verdict};
+use saylau_record::tables::cell::escape;
+use saylau_tally::text::Language;
 
 /// A candidate's name and the result of their eligibility check.
 pub type Examined = (String, Examination);

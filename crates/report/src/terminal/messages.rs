@@ -2,16 +2,31 @@
 
 use std::path::Path;
 
-use saylau_tally::election::Election;
-use saylau_tally::finding::{Acceptance, Finding};
-use saylau_tally::outcome::{Outcome, QuestionKind};
-use saylau_tally::sort::CompactSort;
-use saylau_tally::text::{Id, Language};
-
-use crate::findings_csv;
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Words, key, tr};
 use saylau_record::certification::Certification;
+use saylau_tally::election::Election;
+use saylau_tally::finding::{Acceptance, Code, Finding};
+use saylau_tally::outcome::{Outcome, QuestionKind};
+use saylau_tally::text::{Id, Language};
+
+use crate::findings_csv;
+
+const CODES_THAT_NAME_THE_STATION: [Code; 13] = [
+    Code::StationUnknown,
+    Code::StationRepeated,
+    Code::StationMissing,
+    Code::StationOverVoters,
+    Code::RunoffLacksStation,
+    Code::ProtocolWithoutFigures,
+    Code::StationSumOfOthers,
+    Code::ProtocolsAlike,
+    Code::CheckMissing,
+    Code::VersionNotCounted,
+    Code::VersionMissing,
+    Code::StationInTwoRegions,
+    Code::StationInTwoParts,
+];
 
 /// A finding with its translated message.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,13 +48,12 @@ impl FindingMessage<'_> {
     pub fn with_station(&self, language: Language) -> String {
         // A file without a station column is a single station named after the file.
         let file = self.finding.place.as_ref().and_then(|place| Path::new(&place.file).file_stem()?.to_str());
-        let Some(station) = self.finding.station.as_ref().filter(|station| Some(station.as_str()) != file) else {
+        let is_named = CODES_THAT_NAME_THE_STATION.iter().any(|code| self.finding.code == *code);
+        let station = self.finding.station.as_ref().filter(|station| !is_named && Some(station.as_str()) != file);
+        let Some(station) = station else {
             return self.message.clone();
         };
         let at = tr!(Words::new(language), "at-station", station = station.as_str());
-        if self.message.to_lowercase().contains(&at.to_lowercase()) {
-            return self.message.clone();
-        }
         format!("{} ({at})", self.message)
     }
 }
@@ -80,7 +94,7 @@ pub fn finding_messages<'a>(
             message(finding, accepted, election, &words)
         })
         .collect();
-    messages.compact_sort_by(|a, b| {
+    messages.sort_by(|a, b| {
         let key = |finding: &'a Finding| (std::cmp::Reverse(finding.severity), &finding.code, &finding.place);
         key(a.finding).cmp(&key(b.finding))
     });

@@ -24,9 +24,13 @@ pub(super) fn rows(record: &Record, state: &State, headline: &[String], origin: 
     let mut assumed = assumptions::by_code(record, words);
     let missing_wording = assumed.extract_if(.., |(code, _)| *code == Code::LawNotAvailable.name()).last();
     let (label, mut law) = law::row(record, words);
-    law.extend(missing_wording.map(|(_, line)| line).filter(|_| law::cites_missing_wording(record)));
+    if law::cites_missing_wording(record) {
+        law.extend(missing_wording.map(|(_, line)| line));
+    }
     // In this state the headline names both editions.
-    law.extend(law::other_edition(record, words).filter(|_| !matches!(state, State::OtherEdition { .. })));
+    if !matches!(state, State::OtherEdition { .. }) {
+        law.extend(law::other_edition(record, words));
+    }
     let warnings =
         lookup::findings(record).filter(|finding| finding.severity == Severity::Warning && origin != Origin::Record);
     let warnings = warnings.map(|warning| findings_csv::message(warning, Some(&record.election), words));
@@ -44,7 +48,8 @@ pub(super) fn rows(record: &Record, state: &State, headline: &[String], origin: 
 /// Returns lines that describe what the checks found and what was not checked.
 fn check_lines(record: &Record, origin: Origin, words: &Words) -> Vec<String> {
     let found = findings_summary(record, words).unwrap_or_else(|| tr!(words, "checks-passed"));
-    let mut lines = match suggest_checks(record, words).filter(|_| origin == Origin::Files) {
+    let checks = if origin == Origin::Files { suggest_checks(record, words) } else { None };
+    let mut lines = match checks {
         Some(advice) => vec![format!("{found} {advice}")],
         None => vec![found, assumptions::describe_checks(record, origin != Origin::Files, words)],
     };

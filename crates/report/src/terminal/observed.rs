@@ -14,7 +14,10 @@ use crate::view::titles;
 /// compared.
 pub fn render_observation(observation: &Observation, language: Language) -> String {
     let words = &Words::new(language);
-    let compared = [header_lines, difference_lines, outcome_lines].into_iter().filter(|_| !observation.is_empty());
+    let compared = (!observation.is_empty())
+        .then(|| [header_lines, difference_lines, outcome_lines].into_iter())
+        .into_iter()
+        .flatten();
     let paragraphs = compared.map(|lines| lines(observation, words)).chain([unmatched_lines(observation, words)]);
     paragraphs.filter(|lines| !lines.is_empty()).map(|lines| lines.join("\n") + "\n").collect::<Vec<_>>().join("\n")
 }

@@ -2,18 +2,17 @@
 
 use std::fmt::Write as _;
 
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Words, key, tr};
+use saylau_record::certification::Certification;
 use saylau_tally::finding::{Code, Finding, Severity};
-use saylau_tally::outcome::{Outcome, Question, QuestionKind, Step};
+use saylau_tally::outcome::{Outcome, Question, QuestionKind, Step, StepKey};
 use saylau_tally::relations;
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, Language};
 
 use crate::findings_csv;
 use crate::terminal::messages::{FindingMessage, message};
 use crate::view::{outstanding, titles};
-use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Words, key, tr};
-use saylau_record::certification::Certification;
 
 /// The number of findings printed in full. The rest are counted by code.
 const MAX_LISTED: usize = 20;
@@ -111,9 +110,7 @@ impl Refusal<'_> {
         write_by_code(
             &mut text,
             reading_warnings.collect(),
-            self.certification,
-            words,
-            self.picture,
+            Context { certification: self.certification, words, render_snippet: self.picture },
             key!("refusal-all"),
         );
         write_findings(&mut text, self.certification, words, self.picture);
@@ -169,8 +166,9 @@ impl Refusal<'_> {
                 let _ = writeln!(text, "{}", wording::outcome(determination, &names, words));
                 // The outcome above already mentions a tie or a missing figure.
                 let is_mentioned = wording::tie(determination, &names, words).is_some();
-                let is_mentioned =
-                    |step: &&Step| step.key == "figure-missing" || (is_mentioned && step.values.contains_key("votes"));
+                let is_mentioned = |step: &&Step| {
+                    step.key == StepKey::FigureMissing || (is_mentioned && step.values.contains_key("votes"))
+                };
                 if let Some(step) = determination.steps.last().filter(|step| !is_mentioned(step)) {
                     let _ = writeln!(text, "  {}", wording::step(step, &names, words));
                 }
@@ -203,7 +201,7 @@ fn has_cli_option(question: &Question) -> bool {
 /// Writes the unresolved findings with their locations.
 fn write_findings(text: &mut String, certification: &Certification, words: &Words, render_snippet: SnippetRenderer) {
     let open: Vec<&Finding> = certification.open_causes().collect();
-    let by_code = write_by_code(text, open, certification, words, render_snippet, key!("refusal-all"));
+    let by_code = write_by_code(text, open, Context { certification, words, render_snippet }, key!("refusal-all"));
     for group in &by_code {
         if affects_most_stations(certification, group) {
             let _ = writeln!(text, "{}", tr!(words, "refusal-most", code = &group[0].code));
@@ -223,7 +221,7 @@ pub fn render_warnings(certification: &Certification, language: Language, render
         return String::new();
     }
     let mut text = String::new();
-    write_by_code(&mut text, warnings, certification, &words, render_snippet, key!("warnings-all"));
+    write_by_code(&mut text, warnings, Context { certification, words: &words, render_snippet }, key!("warnings-all"));
     format!("{}\n\n", text.trim_end())
 }
 
@@ -231,17 +229,23 @@ fn cmp_findings(a: &Finding, b: &Finding) -> std::cmp::Ordering {
     a.code.cmp(&b.code).then_with(|| a.place.cmp(&b.place))
 }
 
+/// What is needed to show a finding.
+#[derive(Clone, Copy)]
+struct Context<'a> {
+    certification: &'a Certification<'a>,
+    words: &'a Words,
+    render_snippet: SnippetRenderer<'a>,
+}
+
 /// Writes a limited number of findings for each code and counts the rest. `all` is the message key that points to the
 /// full list. Returns the findings grouped by code.
 fn write_by_code<'f>(
     text: &mut String,
     mut open: Vec<&'f Finding>,
-    certification: &Certification,
-    words: &Words,
-    render_snippet: SnippetRenderer,
+    Context { certification, words, render_snippet }: Context,
     all: &str,
 ) -> Vec<Vec<&'f Finding>> {
-    open.compact_sort_by(|a, b| cmp_findings(a, b));
+    open.sort_by(|a, b| cmp_findings(a, b));
     let by_code: Vec<Vec<&Finding>> = open.chunk_by(|a, b| a.code == b.code).map(<[_]>::to_vec).collect();
     let to_list = |group: &Vec<&Finding>| {
         let is_outstanding = OUTSTANDING.iter().any(|code| group[0].code == *code);

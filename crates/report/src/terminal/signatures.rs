@@ -2,6 +2,10 @@
 
 use std::fmt::Write as _;
 
+use saylau_i18n::{Values, Words, key, tr};
+use saylau_record::signing::published_keys::SignatureCount;
+use saylau_record::signing::signatures::{FOLDER, Signatures, Standing};
+use saylau_record::signing::signers::{commission_sha256, fingerprint_of};
 use saylau_tally::commission::{Commission, Member};
 use saylau_tally::text::{Id, Language};
 
@@ -10,10 +14,6 @@ use crate::terminal::audit::render_audit;
 use crate::terminal::summary::who_won;
 use crate::view::commission::signs_by_hand;
 use crate::view::{rounds, titles};
-use saylau_i18n::{Values, Words, key, tr};
-use saylau_record::known::SignatureCount;
-use saylau_record::signatures::{FOLDER, Signatures, Standing};
-use saylau_record::signers::{commission_sha256, fingerprint_of};
 
 /// Renders what a member is about to sign: the outcome of each contest, and the digest to compare with the reviewed
 /// result.
@@ -95,7 +95,9 @@ pub(crate) fn sufficiency_text(signatures: &Signatures, backing: Option<Signatur
         .number("members", counted.members, words)
         .number("must", counted.must_sign, words);
     let mut text = format!("{}\n", words.say(key, &values));
-    if let Some(commission) = signatures.commission.as_ref().filter(|_| backing.is_none()) {
+    if let Some(commission) = signatures.commission.as_ref()
+        && backing.is_none()
+    {
         write_digest(&mut text, commission);
     }
     text

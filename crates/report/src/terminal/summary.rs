@@ -5,7 +5,7 @@ use std::path::Path;
 
 use saylau_i18n::{Words, key, tr};
 use saylau_record::record::Record;
-use saylau_record::signatures::Signatures;
+use saylau_record::signing::signatures::Signatures;
 use saylau_record::state::State;
 use saylau_tally::count::Count;
 use saylau_tally::election::Contest;
@@ -139,7 +139,7 @@ impl Summary {
 
 /// Returns the number of ballots, unless it relies on the assumption that none are spoilt.
 fn stated_ballots(record: &Record, contest: &Contest, count: &Count) -> Option<u64> {
-    accounts::ballots_cast(contest, count).filter(|_| !assumptions::lacks_invalid(record, contest))
+    if assumptions::lacks_invalid(record, contest) { None } else { accounts::ballots_cast(contest, count) }
 }
 
 /// Renders a summary of a result: the winners, the figures and the assumptions. `steps` adds the steps and margins of
@@ -193,7 +193,8 @@ fn contest_tables(record: &Record, all: bool, words: &Words) -> Vec<Vec<String>>
             title += &rounds::format_round_date(record, contest, words).map_or_default(|day| format!(", {day}"));
             let title = if in_order.len() > 1 { title } else { String::new() };
             let mut lines = constituencies::lines(record, (contest, result), title, all, words);
-            let listed = result.determinations.iter().filter(|_| constituencies::are_listed(result, all));
+            let listed =
+                (constituencies::are_listed(result, all)).then(|| result.determinations.iter()).into_iter().flatten();
             lines.extend(listed.flat_map(|determination| certainty_lines(record, contest, determination, true, words)));
             paragraphs.push(lines);
         } else if contest.first_round().is_none() {
@@ -262,7 +263,8 @@ pub fn who_won(record: &Record, words: &Words) -> Vec<String> {
         format!("{}: {outcome}", titles::contest(&record.election, contest, words))
     };
     let first = [headline.first].into_iter().chain(headline.stand).collect::<Vec<_>>().join(" ");
-    [first].into_iter().chain(rounds::display_order(record).into_iter().filter(|_| several).map(line)).collect()
+    let order = if several { rounds::display_order(record) } else { Vec::new() };
+    [first].into_iter().chain(order.into_iter().map(line)).collect()
 }
 
 /// Returns the command that creates the protocol of the result in `folder`.

@@ -56,8 +56,10 @@ pub fn render_verification(verification: &Verification, language: Language) -> S
     }
     text.push('\n');
     // Print the outcome so that users need not open the page, but only if the record verifies.
-    for line in verification.outcome.iter().filter(|_| verification.passed()) {
-        let _ = writeln!(text, "{}", visible(line.get(language)));
+    if verification.passed() {
+        for line in &verification.outcome {
+            let _ = writeln!(text, "{}", visible(line.get(language)));
+        }
     }
     if let Some(wrong) = &verification.wrong {
         let _ = writeln!(text, "{}", tr!(words, "fault-right-outcome"));
@@ -106,7 +108,8 @@ fn verdict(verification: &Verification, words: &Words) -> Vec<String> {
         }
         _ => key!("verdict-failed"),
     };
-    let mut first = match other_release.filter(|_| failed == 1 && verification.wrong.is_some()) {
+    let faulty = if failed == 1 && verification.wrong.is_some() { other_release } else { None };
+    let mut first = match faulty {
         Some(program) => vec![tr!(words, "verdict-wrong", program)],
         None => vec![words.say_number(verdict, "failed", failed as u64)],
     };
@@ -117,7 +120,7 @@ fn verdict(verification: &Verification, words: &Words) -> Vec<String> {
         let contests: Vec<&str> = verification.own_rules.iter().map(|title| title.get(words.language())).collect();
         first.push(tr!(words, "standing-own-rule", contests = contests.join("; ")));
     }
-    let program = other_release.filter(|_| failed == 0 && !pages.is_empty());
+    let program = if failed == 0 && !pages.is_empty() { other_release } else { None };
     let page = program.map(|program| tr!(words, "standing-page-not-compared", program));
     let replaces = |sha256: &String| tr!(words, "standing-replaces", sha256);
     let copy = (verification.counts_copy && failed == 0).then(|| tr!(words, "standing-copy-not-compared"));

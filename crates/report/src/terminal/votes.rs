@@ -69,7 +69,7 @@ impl<'r> Round<'r> {
     }
 
     fn quorum(&self) -> Option<Quorum> {
-        Quorum::new(self.determination, &self.names, self.words).filter(|_| self.is_complete)
+        if self.is_complete { Quorum::new(self.determination, &self.names, self.words) } else { None }
     }
 
     /// Returns the turnout, preferring the share that was compared with the quorum.
@@ -118,7 +118,7 @@ impl<'r> Round<'r> {
     /// Returns the rows below the votes, each as a label with a number, a share or both.
     fn accounts(&self) -> [(String, [String; 2]); 6] {
         let ballots = self.ballots();
-        let votes = self.count.votes_cast().ok().filter(|_| ballots.is_none());
+        let votes = if ballots.is_none() { self.count.votes_cast().ok() } else { None };
         let [abstained, spoilt] = self.without_vote().map(|(label, number)| {
             let in_base = number.filter(|number| *number > 0 && ballots == Some(self.share_base()));
             (label, [self.number(number), self.share(in_base)])

@@ -1,23 +1,27 @@
 //! The checks of a record against the other files of its result.
 
+use std::collections::{BTreeMap, BTreeSet};
+
+use saylau_i18n::message::{Message, ToMessage, msg};
+use saylau_record::certification::{self, Certification};
+use saylau_record::difference::{Difference, difference, json_difference};
+use saylau_record::error::Error;
+use saylau_record::proof::tree;
+use saylau_record::record::{Edition, FindingsRecord, Record};
+use saylau_record::release::PROGRAM;
+use saylau_record::tables::{cell, rejected_csv, results_csv};
+use saylau_record::{annulments, corrections, digest, secrecy};
+use saylau_tally::count::{ContestCount, ContestSums, StationCount};
+use saylau_tally::election::Election;
+use saylau_tally::finding::{Acceptance, Code, Severity, Source};
+use saylau_tally::{law, relations};
+
 use super::stored::invalid_counts;
 use super::{CheckKind, CheckOutcome, StoredResult, Verifiable};
 use crate::documents::{BROWSER_VERIFIER, Documents};
 use crate::findings_csv::{self, StationFinding};
 use crate::outcome_csv;
 use crate::releases::RELEASED_VERIFIERS;
-use saylau_i18n::message::{Message, ToMessage, msg};
-use saylau_record::certification::{self, Certification};
-use saylau_record::difference::{Difference, difference, json_difference};
-use saylau_record::error::Error;
-use saylau_record::record::{Edition, FindingsRecord, Record};
-use saylau_record::release::PROGRAM;
-use saylau_record::{annulments, cell, corrections, digest, rejected_csv, results_csv, secrecy, tree};
-use saylau_tally::count::{ContestCount, ContestSums, StationCount};
-use saylau_tally::election::Election;
-use saylau_tally::finding::{Acceptance, Code, Severity, Source};
-use saylau_tally::{law, relations};
-use std::collections::{BTreeMap, BTreeSet};
 
 /// Runs an election check that needs the record. Returns `None` if a required file is missing.
 pub(super) fn run_record_check(
@@ -61,7 +65,7 @@ pub(super) fn run_record_check(
             check_rejected(stored.file("rejected.csv")?, record.findings.rows_set_aside, &record.sources).into()
         }
         CheckKind::Certified => check_certified(record).into(),
-        CheckKind::SecondProgram => check_browser_verifier(stored.file("verify.html")?, record.other_release()),
+        CheckKind::WebVerifier => check_browser_verifier(stored.file("verify.html")?, record.other_release()),
         CheckKind::InputsList => check_inputs_list(stored.file("inputs.sha256")?, &record.sources).into(),
         _ => return None,
     })
@@ -348,7 +352,8 @@ pub(crate) fn check_page(bytes: &[u8], rebuilt: Result<Vec<u8>, Error>, other_re
 
 /// Checks that `verify.html` is the browser verifier of the release that wrote the result.
 pub(crate) fn check_browser_verifier(bytes: &[u8], other_release: Option<&str>) -> CheckOutcome {
-    let Some(program) = other_release.filter(|_| bytes != BROWSER_VERIFIER.as_bytes()) else {
+    let program = if bytes == BROWSER_VERIFIER.as_bytes() { None } else { other_release };
+    let Some(program) = program else {
         return Difference::from_lines("verify.html", BROWSER_VERIFIER.as_bytes(), bytes).into();
     };
     if saylau_record::release::is_later(program, PROGRAM) {

@@ -157,7 +157,9 @@ pub(crate) fn verify_stored(
         })?;
     verification.state = stored.record().map(|record| State::new(record, signatures.as_ref()));
     verification.signatures = signatures;
-    if let Some(found) = stored.record().filter(|_| verification.passed()).and_then(faults::in_outcomes) {
+    if verification.passed()
+        && let Some(found) = stored.record().and_then(faults::in_outcomes)
+    {
         verification.report_fault(found);
     }
     Ok(verification)

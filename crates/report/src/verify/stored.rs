@@ -1,27 +1,30 @@
 //! Reads a result folder of any kind and runs the checks that all kinds share.
 
-use super::{Check, CheckKind, Status, Verification, file_difference};
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
+
 use saylau_i18n::Words;
 use saylau_i18n::message::msg;
 use saylau_record::bundle::{Bundle, Form, OUTPUTS, outputs};
 use saylau_record::difference::{Difference, difference};
+use saylau_record::disk::left_behind::is_left_behind;
+use saylau_record::disk::result_file::result_file;
 use saylau_record::error::Error;
-use saylau_record::left_behind::is_left_behind;
 use saylau_record::reading::{self, ReadError, Stored};
 use saylau_record::record::Record;
 use saylau_record::release::PROGRAM;
-use saylau_record::result_file::result_file;
-use saylau_record::signatures::{self, SignatureFiles, Signatures};
-use saylau_record::{canonical, digest, results_csv};
+use saylau_record::signing::signatures::{self, SignatureFiles, Signatures};
+use saylau_record::tables::results_csv;
+use saylau_record::{canonical, digest};
 use saylau_tally::commission::Commission;
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::Election;
 use saylau_tally::text::{Language, Text, is_file_manager_name};
 use serde_json::Value;
-use std::collections::BTreeMap;
-use std::fs;
-use std::path::{Path, PathBuf};
-use std::sync::OnceLock;
+
+use super::{Check, CheckKind, Status, Verification, file_difference};
 
 /// The outcome of one check, with the first difference if it failed.
 pub(crate) enum CheckOutcome {
@@ -150,7 +153,9 @@ impl<R: Verifiable> StoredResult<R> {
         let (mut files, mut unexpected, mut signed) = (BTreeMap::new(), Vec::new(), Vec::new());
         for (name, bytes) in all {
             match (form.file(name), name.split_once('/')) {
-                (Some(file), _) => drop(files.insert(file, bytes.clone())),
+                (Some(file), _) => {
+                    files.insert(file, bytes.clone());
+                }
                 (_, Some((signatures::FOLDER, name))) => signed.push((name, &bytes[..])),
                 _ if is_file_manager_name(name) => {}
                 _ => unexpected.push(name.clone()),
@@ -280,7 +285,7 @@ impl<R: Verifiable> StoredResult<R> {
     }
 
     pub(super) fn check_file_names(&self) -> CheckOutcome {
-        let optional = self.form.optional_file.filter(|_| self.record().is_some_and(R::needs_optional_file));
+        let optional = if self.record().is_some_and(R::needs_optional_file) { self.form.optional_file } else { None };
         if let Some(missing) = self.form.files.iter().chain(&optional).find(|name| !self.files.contains_key(*name)) {
             return CheckOutcome::Failed(file_difference(missing, msg!("noun-file"), msg!("noun-nothing")));
         }

@@ -1,17 +1,19 @@
 //! The outcome of a verification, and the further requirements that a user can place on it.
 
-use super::{WrongResult, file_difference, verify};
-use crate::documents::find_disclosure;
+use std::path::{Path, PathBuf};
+
 use saylau_i18n::message::{Message, msg};
 use saylau_record::difference::{Difference, difference};
-use saylau_record::disclosure::Disclosed;
 use saylau_record::error::Error;
-use saylau_record::known::{Known, SignatureCount};
-use saylau_record::signatures::{self, Signatures};
+use saylau_record::secrecy::disclosure::Disclosed;
+use saylau_record::signing::published_keys::{Known, SignatureCount};
+use saylau_record::signing::signatures::{self, Signatures};
 use saylau_record::state::State;
 use saylau_tally::election::Election;
 use saylau_tally::text::{Id, Text};
-use std::path::{Path, PathBuf};
+
+use super::{WrongResult, file_difference, verify};
+use crate::documents::find_disclosure;
 
 /// The outcome of verifying a result.
 #[derive(Clone, Debug)]
@@ -171,7 +173,9 @@ impl Verification {
                 return Ok(());
             }
             // A result that its release got wrong is put right by replacing it.
-            if let Some(failed) = earlier.first_failure().filter(|_| !earlier.is_unaltered()) {
+            if let Some(failed) = earlier.first_failure()
+                && !earlier.is_unaltered()
+            {
                 let found = failed.difference.as_ref().map_or_default(Difference::to_string);
                 self.fail(CheckKind::Former, difference(&file, "", msg!("expected-verified-result"), &found));
                 return Ok(());
@@ -261,7 +265,7 @@ pub enum CheckKind {
     /// `report.html` matches the page rendered from the record and the station rows.
     Page,
     /// `verify.html` matches the browser verifier of the release that wrote the result.
-    SecondProgram,
+    WebVerifier,
     /// `inputs.sha256` lists the record's sources.
     InputsList,
     /// The corrections turn the earlier figures into the record's figures, with the effects that the record states.
@@ -298,7 +302,7 @@ impl CheckKind {
         Self::Rejected,
         Self::Certified,
         Self::Page,
-        Self::SecondProgram,
+        Self::WebVerifier,
         Self::InputsList,
         Self::Signatures,
         Self::Inputs,
@@ -317,7 +321,7 @@ impl CheckKind {
         Self::Rejected,
         Self::Certified,
         Self::Page,
-        Self::SecondProgram,
+        Self::WebVerifier,
         Self::InputsList,
         Self::Inputs,
     ];
@@ -343,7 +347,7 @@ impl CheckKind {
             Self::Rejected => "rejected",
             Self::Certified => "certified",
             Self::Page => "page",
-            Self::SecondProgram => "second-program",
+            Self::WebVerifier => "second-program",
             Self::InputsList => "inputs-list",
             Self::Corrections => "corrections",
             Self::Signatures => "signatures",

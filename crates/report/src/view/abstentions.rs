@@ -43,13 +43,13 @@ impl Abstentions {
 
     /// Returns the number of abstentions in a count, if it is known.
     pub(crate) fn number(self, count: &Count) -> Option<u64> {
-        count.account(Account::Blank).filter(|_| self == Self::Blank)
+        if self == Self::Blank { count.account(Account::Blank) } else { None }
     }
 
     /// Returns the figure to print for an account whose sum in `count` is `sum`.
     pub fn figure(self, account: Account, sum: u64, count: &Count) -> u64 {
         let abstained =
-            count.accounts.get(&Account::Blank).filter(|_| (self, account) == (Self::Blank, Account::Invalid));
+            if (self, account) == (Self::Blank, Account::Invalid) { count.accounts.get(&Account::Blank) } else { None };
         sum.saturating_sub(abstained.map_or(0, |figure| figure.sum))
     }
 

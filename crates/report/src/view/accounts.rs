@@ -4,7 +4,6 @@ use saylau_i18n::{Words, numbers, tr};
 use saylau_record::record::Record;
 use saylau_tally::count::{Account, Count, Figure};
 use saylau_tally::election::{Constituency, Contest, ContestKind};
-use saylau_tally::sort::CompactSort;
 
 use crate::view::abstentions::Abstentions;
 
@@ -25,7 +24,10 @@ pub(crate) struct AccountRow {
 pub(crate) fn count_with_voters(record: &Record, contest: &Contest, constituency: &Constituency) -> Option<Count> {
     let mut count = record.count_of(&contest.id, &constituency.id)?.clone();
     let is_complete = record.progress_in(&contest.id, &constituency.id).is_none();
-    if let Some(sum) = constituency.entitled.filter(|_| is_complete && count.account(Account::OnList).is_none()) {
+    if let Some(sum) = constituency.entitled
+        && is_complete
+        && count.account(Account::OnList).is_none()
+    {
         count.accounts.insert(Account::OnList, Figure { sum, stations: count.stations });
     }
     Some(count)
@@ -77,9 +79,7 @@ pub(crate) fn rows(contest: &Contest, count: &Count, abstentions: Abstentions, w
         .map(|(&account, &figure)| (account, Figure { sum: abstentions.figure(account, figure.sum, count), ..figure }));
     let mut rows: Vec<_> = figures.filter(is_stated).map(row).collect();
     // Overvoted ballots are labelled as a part of the row above them.
-    rows.compact_sort_by_key(
-        |row| if is_abstentions(row.account) { (Account::Overvoted, 1) } else { (row.account, 0) },
-    );
+    rows.sort_by_key(|row| if is_abstentions(row.account) { (Account::Overvoted, 1) } else { (row.account, 0) });
     rows
 }
 
@@ -98,7 +98,10 @@ pub(crate) fn ballots_cast(contest: &Contest, count: &Count) -> Option<u64> {
 /// Returns the number of valid ballots. If it is not reported, it can be derived only if each voter has one vote.
 pub(crate) fn valid_ballots(contest: &Contest, count: &Count) -> Option<u64> {
     count.account(Account::Valid).or_else(|| {
-        let votes = count.votes_cast().ok().filter(|_| contest.votes_each == 1)?;
+        if contest.votes_each != 1 {
+            return None;
+        }
+        let votes = count.votes_cast().ok()?;
         votes.checked_add(count.account(Account::NotCounted).unwrap_or(0))
     })
 }

@@ -10,7 +10,7 @@ use saylau_tally::correction::Corrected;
 use saylau_tally::count::Account;
 use saylau_tally::election::{Constituency, Contest, ContestKind};
 use saylau_tally::law::{Citation, annulment_rule};
-use saylau_tally::outcome::Outcome;
+use saylau_tally::outcome::{Outcome, StepKey};
 use saylau_tally::text::{Id, visible};
 
 use crate::view::contest::region_name;
@@ -92,7 +92,7 @@ fn describe(record: &Record, contest: &Contest, group: &[Annulment], words: &Wor
         }
         None => tr!(words, "annulment-not-counted"),
     };
-    let law = record.edition.law().filter(|_| !matches!(contest.kind, ContestKind::Custom(_)));
+    let law = if matches!(contest.kind, ContestKind::Custom(_)) { None } else { record.edition.law() };
     let law = law.map(|edition| citation::format(&annulment_rule(&contest.kind, first.area, edition).0, words));
     format!("{decision} {consequence}{}", law.map_or_default(|law| format!(" [{law}]")))
 }
@@ -101,7 +101,8 @@ fn describe(record: &Record, contest: &Contest, group: &[Annulment], words: &Wor
 fn quarter_lines(record: &Record, contest: &Contest, words: &Words) -> Vec<String> {
     let results = record.results.iter().filter(|result| result.contest == contest.id);
     let flags = results.flat_map(|result| &result.determinations).flat_map(|determination| &determination.flags);
-    let flags = flags.filter(|flag| flag.key.starts_with("quarter-of-"));
+    let flags =
+        flags.filter(|flag| matches!(flag.key, StepKey::QuarterOfStationsAnnulled | StepKey::QuarterOfRegionsAnnulled));
     flags.map(|flag| words.cite(&wording::sentence(flag, words), &flag.citation)).collect()
 }
 

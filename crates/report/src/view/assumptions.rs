@@ -47,7 +47,7 @@ pub(crate) fn describe_checks(record: &Record, with_columns: bool, words: &Words
     tr!(
         words,
         "finding-rests-on",
-        columns = stated("columns").filter(|_| with_columns).unwrap_or("described"),
+        columns = if with_columns { stated("columns") } else { None }.unwrap_or("described"),
         ballot_paper = paper,
         ballots = stated("ballots").unwrap_or("not-reconciled")
     )
@@ -73,12 +73,15 @@ pub(crate) fn by_code<'r>(record: &'r Record, words: &Words) -> Vec<(&'r str, St
     let several = lookup::first_round_count(election) > 1;
     let once = messages.iter().zip(&findings).filter_map(|(message, finding)| {
         let is_specific = contests.remove(message.as_str())?.len() == 1 && several;
-        let contest = finding.contest.as_ref().filter(|_| is_specific).and_then(|id| election.contest(id));
-        let place =
-            finding.place.as_ref().filter(|_| finding.code == Code::EmptyTakenForZero).map(findings_csv::format_place);
+        let contest = if is_specific { finding.contest.as_ref().and_then(|id| election.contest(id)) } else { None };
+        let place = if finding.code == Code::EmptyTakenForZero {
+            finding.place.as_ref().map(findings_csv::format_place)
+        } else {
+            None
+        };
         let about = place.or_else(|| Some(titles::contest(election, contest?, words)));
         // That sentence names the constituencies itself.
-        let about = about.filter(|_| finding.code != Code::ConstituenciesNotAll);
+        let about = if finding.code == Code::ConstituenciesNotAll { None } else { about };
         let line = about.map_or_else(|| message.clone(), |about| format!("{about}: {message}"));
         Some((finding.code.as_str(), visible(&line).into_owned()))
     });
@@ -94,7 +97,7 @@ pub(crate) fn conditions(record: &Record, words: &Words) -> Vec<String> {
     let mut parts = BTreeSet::new();
     let missing =
         record.listed(Code::PartMissing).filter(|note| !record.provisional && parts.insert(note.text("part")));
-    let shared = record.listed(Code::StationInTwoParts).filter(|_| !record.provisional).take(MAX_PER_CODE);
+    let shared = record.listed(Code::StationInTwoParts).take(if record.provisional { 0 } else { MAX_PER_CODE });
     let mut lines: Vec<String> = missing
         .chain(shared)
         .chain(coverage_gaps(record))

@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use saylau_tally::election::{BallotOption, Contest, ContestKind};
 use saylau_tally::outcome::{Determination, Outcome};
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use crate::view::contest::is_waiting;
@@ -184,7 +183,7 @@ impl Chamber {
     }
 
     fn with_parties(self, mut won: Vec<SeatTally>, not_stated: Option<SeatTally>, words: &Words) -> Self {
-        won.compact_sort_by_key(|won| (std::cmp::Reverse(won.seats()), won.colour));
+        won.sort_by_key(|won| (std::cmp::Reverse(won.seats()), won.colour));
         let (named, open) = (won.len(), self.all - self.filled);
         won.extend(not_stated);
         let mixed = won.iter().any(|won| won.constituencies > 0) && won.iter().any(|won| won.lists > 0);
@@ -250,15 +249,17 @@ fn tally_seats(
     let palette = Palette::new(record);
     for (contest, determination) in settled {
         let constituency = contest.constituency(&determination.constituency)?;
-        let count = record
-            .count_of(&contest.id, &constituency.id)
-            .filter(|_| record.progress_in(&contest.id, &constituency.id).is_none());
+        let count = if record.progress_in(&contest.id, &constituency.id).is_none() {
+            record.count_of(&contest.id, &constituency.id)
+        } else {
+            None
+        };
         // A party that was stated after the runoff appears only on the first round's ballot paper.
         let first = contest.first_round().and_then(|first| lookup::paper(&record.election, first, &constituency.id));
         let colours = count.map_or_default(|count| palette.paper(contest, constituency, count));
         let ballot = |id: &Id| {
             let option = constituency.option(id)?;
-            let earlier = first.and_then(|first| first.option(id)).filter(|_| option.party.is_none());
+            let earlier = if option.party.is_none() { first.and_then(|first| first.option(id)) } else { None };
             Some((earlier.unwrap_or(option), *colours.get(id)?))
         };
         match &determination.outcome {
@@ -276,7 +277,7 @@ fn tally_seats(
                 }
             }
             _ => {
-                let edition = record.edition.law().filter(|_| contest.kind == ContestKind::MajilisList);
+                let edition = if contest.kind == ContestKind::MajilisList { record.edition.law() } else { None };
                 open += constituency.seats.or(edition.map(|edition| edition.list_seats().value)).unwrap_or(1);
             }
         }

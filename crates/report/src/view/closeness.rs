@@ -1,19 +1,19 @@
 //! The closest margins of an election, and what is already certain while stations are missing.
 
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words, key, numbers, tr};
+use saylau_record::record::Record;
 use saylau_tally::comparisons::Change;
 use saylau_tally::election::Contest;
 use saylau_tally::law::{Certainty, Closeness, Margin, OptionStanding, Standing};
 use saylau_tally::outcome::Determination;
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
+use super::margins::DecidedPaper;
 use crate::terminal::summary;
 use crate::view::list_results::{ListResults, shortfall};
 use crate::view::margins::{Lead, describe_closest};
 use crate::view::{lookup, titles};
-use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, key, numbers, tr};
-use saylau_record::record::Record;
 
 /// A close margin, formatted for display.
 pub(crate) struct MarginView {
@@ -43,7 +43,7 @@ pub(crate) fn closest_margins(record: &Record, limit: usize, words: &Words) -> V
             .map(move |(at, margin)| (margin.ballots, RawMargin::Margin(closeness, margin, at == 0)))
     });
     let mut margins: Vec<_> = margins.chain(leads(record)).collect();
-    margins.compact_sort_by_key(|(ballots, _)| *ballots);
+    margins.sort_by_key(|(ballots, _)| *ballots);
     margins.into_iter().filter_map(|(_, margin)| margin.to_view(record, words)).take(limit).collect()
 }
 
@@ -79,7 +79,8 @@ impl RawMargin<'_> {
             Self::Margin(_, margin, true) => {
                 let determination = lookup::determination(&record.results, &contest.id, id)?;
                 let (constituency, count) = (contest.constituency(id)?, record.count_of(&contest.id, id)?);
-                let (between, sentence) = describe_closest(constituency, count, determination, margin, &names, words);
+                let (between, sentence) =
+                    describe_closest(DecidedPaper { constituency, count, determination }, margin, &names, words);
                 let ballots = || tr!(words, "close-ballots", ballots = margin.ballots);
                 (between.filter(|votes| *votes > 0).map_or_else(ballots, votes), sentence)
             }

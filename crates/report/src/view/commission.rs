@@ -1,11 +1,11 @@
 //! The commission's members and their signing status, as shown on the report page.
 
+use saylau_i18n::{Values, Words, key, tr};
+use saylau_record::signing::signers::fingerprint_of;
 use saylau_tally::commission::Commission;
 use saylau_tally::text::Id;
 
 use crate::terminal::signatures::role_name;
-use saylau_i18n::{Values, Words, key, tr};
-use saylau_record::signers::fingerprint_of;
 
 /// The commission of a record.
 pub(crate) struct CommissionView {

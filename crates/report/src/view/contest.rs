@@ -2,15 +2,18 @@
 
 use std::collections::BTreeMap;
 
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words, citation, key, numbers, tr};
+use saylau_record::record::Record;
 use saylau_sources::natural::natural;
 use saylau_tally::count::{ContestSums, Count};
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election, Role, Round};
 use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome};
 use saylau_tally::share::Threshold;
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
+use super::map::MappedContest;
 use crate::terminal::summary;
 use crate::view::abstentions::Abstentions;
 use crate::view::accounts::{self, AccountRow};
@@ -25,9 +28,6 @@ use crate::view::ranked::Ranked;
 use crate::view::regions::{RegionTable, base_is_all_ballots};
 use crate::view::steps::{self, Block};
 use crate::view::{rounds, standing, titles};
-use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, citation, key, numbers, tr};
-use saylau_record::record::Record;
 
 /// One contest on the page.
 pub(crate) struct ContestView {
@@ -128,13 +128,19 @@ impl ContestView {
         let mut constituencies: Vec<_> = determinations
             .filter_map(|(determination, index)| {
                 let anchor = format!("{anchor}-{index}");
-                ConstituencyView::new(record, contest, sums, determination, anchor, palette, words)
+                ConstituencyView::new(
+                    record,
+                    ConstituencyResult { contest, sums, determination },
+                    anchor,
+                    palette,
+                    words,
+                )
             })
             .collect();
         // Unnumbered constituencies keep the election's order, which may be official.
         let has_number = |text: &str| text.contains(|c: char| c.is_ascii_digit());
         if constituencies.iter().all(|view| has_number(&view.id)) {
-            constituencies.compact_sort_by(|a, b| natural(&a.id, &b.id));
+            constituencies.sort_by(|a, b| natural(&a.id, &b.id));
         }
         let nation = accounts::contest_total(record, contest);
         let only = match result.determinations.as_slice() {
@@ -157,10 +163,10 @@ impl ContestView {
                 .map(|totals| totals.to_view(contest, palette, words)),
             tally,
             accounts: accounts::rows(contest, &nation, Abstentions::new(&record.mappings, &contest.id), words),
-            turnout: accounts::turnout(contest, &nation, words).filter(|_| !has_quorum),
+            turnout: if has_quorum { None } else { accounts::turnout(contest, &nation, words) },
             constituencies,
             regions,
-            map: MapView::new(record, contest, sums, only, palette, words),
+            map: MapView::new(record, MappedContest { contest, sums, only }, palette, words),
             is_ranked: contest.ranked_reading().is_some(),
         })
     }
@@ -196,12 +202,18 @@ pub(crate) fn is_waiting(record: &Record, contest: &Contest, determination: &Det
         && rounds::counted_runoff(record, contest, &determination.constituency).is_none()
 }
 
+/// The outcome of a constituency, with the sums of its contest.
+#[derive(Clone, Copy)]
+struct ConstituencyResult<'a> {
+    contest: &'a Contest,
+    sums: &'a ContestSums,
+    determination: &'a Determination,
+}
+
 impl ConstituencyView {
     fn new(
         record: &Record,
-        contest: &Contest,
-        sums: &ContestSums,
-        determination: &Determination,
+        ConstituencyResult { contest, sums, determination }: ConstituencyResult,
         anchor: String,
         palette: &Palette,
         words: &Words,
@@ -232,12 +244,17 @@ impl ConstituencyView {
             near: near.as_ref().map(|near| &near.option),
             are_answers: names.are_answers(),
         };
-        let options =
-            if reported { option_rows(record, contest, constituency, count, &standing, words) } else { Vec::new() };
-        let lens = near
-            .as_ref()
-            .filter(|_| reported)
-            .and_then(|near| Some((names.short().option(&near.option), colour(&near.option), near.lens(words)?)));
+        let options = if reported {
+            option_rows(record, CountedPaper { contest, constituency, count }, &standing, words)
+        } else {
+            Vec::new()
+        };
+        let lens = if reported {
+            near.as_ref()
+                .and_then(|near| Some((names.short().option(&near.option), colour(&near.option), near.lens(words)?)))
+        } else {
+            None
+        };
         let region = constituency.region.as_ref().map_or_default(|id| region_name(election, id, words));
         // A runoff has no threshold, and its base may differ from that of the first round, so state it.
         let base = stated
@@ -256,7 +273,8 @@ impl ConstituencyView {
         }
         let mut ranked = Ranked::new(record, contest, determination, words);
         for (place, bar) in ranked.iter_mut().flat_map(|ranked| &mut ranked.bars).enumerate() {
-            bar.colour = constituency.option(&bar.id).filter(|_| bar.won).map_or(0, |option| palette.at(option, place));
+            bar.colour =
+                if bar.won { constituency.option(&bar.id).map_or(0, |option| palette.at(option, place)) } else { 0 };
         }
         Some(Self {
             anchor,
@@ -269,7 +287,7 @@ impl ConstituencyView {
             open: !counting && is_open(determination),
             waiting: is_waiting(record, contest, determination),
             void,
-            quorum: Quorum::new(determination, &names, words).filter(|_| !counting),
+            quorum: if counting { None } else { Quorum::new(determination, &names, words) },
             base,
             seats: matches!(outcome, Some(Outcome::Seats { .. })),
             bar,
@@ -422,8 +440,7 @@ pub(crate) fn threshold(determination: &Determination) -> Option<Comparison> {
 
 /// Returns every comparison of an option's votes with a threshold.
 pub(crate) fn vote_comparisons(determination: &Determination) -> impl Iterator<Item = Comparison> {
-    let is_vote_step = |key: &str| ["list-", "majority-", "question-"].iter().any(|prefix| key.starts_with(prefix));
-    determination.steps.iter().filter(move |step| is_vote_step(&step.key)).filter_map(|step| step.comparison)
+    determination.steps.iter().filter(|step| step.key.is_vote()).filter_map(|step| step.comparison)
 }
 
 /// Formats a share without rounding it onto or across the threshold.
@@ -454,11 +471,17 @@ struct RowContext<'a> {
     are_answers: bool,
 }
 
+/// A ballot paper with its figures.
+#[derive(Clone, Copy)]
+struct CountedPaper<'a> {
+    contest: &'a Contest,
+    constituency: &'a Constituency,
+    count: &'a Count,
+}
+
 fn option_rows(
     record: &Record,
-    contest: &Contest,
-    constituency: &Constituency,
-    count: &Count,
+    CountedPaper { contest, constituency, count }: CountedPaper,
     row_context: &RowContext,
     words: &Words,
 ) -> Vec<OptionRow> {
@@ -524,11 +547,11 @@ pub(crate) fn ballot_order(constituency: &Constituency, count: &Count) -> Vec<us
     let mut order: Vec<usize> = (0..constituency.options.len().min(count.votes.len())).collect();
     let question = constituency.options.iter().any(|option| matches!(option.role, Role::Yes | Role::No));
     if question {
-        order.compact_sort_by_key(|index| constituency.options[*index].role != Role::Yes);
+        order.sort_by_key(|index| constituency.options[*index].role != Role::Yes);
     } else {
         // "Against all" is not a contender, so it always comes last.
         let against = |index: usize| constituency.options[index].role == Role::AgainstAll;
-        order.compact_sort_by(|a, b| against(*a).cmp(&against(*b)).then(count.votes[*b].cmp(&count.votes[*a])));
+        order.sort_by(|a, b| against(*a).cmp(&against(*b)).then(count.votes[*b].cmp(&count.votes[*a])));
     }
     order
 }

@@ -7,7 +7,6 @@ use saylau_tally::count::ContestSums;
 use saylau_tally::election::Election;
 use saylau_tally::law::ChangedOutcome;
 use saylau_tally::outcome::Outcome;
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, visible};
 
 use crate::view::lookup;
@@ -161,8 +160,10 @@ pub(crate) fn changes_since_replaced(record: &Record, words: &Words) -> Option<V
             after: outcome(replaced::outcome_in(&record.results, earlier)),
         }
     };
-    let changed =
-        record.earlier.as_ref()?.outcomes.as_ref().filter(|_| record.election.part.is_none() && !record.provisional)?;
+    if record.election.part.is_some() || record.provisional {
+        return None;
+    }
+    let changed = record.earlier.as_ref()?.outcomes.as_ref()?;
     Some(changed.iter().map(row).collect())
 }
 
@@ -227,7 +228,7 @@ fn own_rows(corrections: &Corrections, record: &Record, words: &Words) -> Vec<Co
         corrections.made.iter().map(|made| (made.correction.line, row(&made.correction, &made.changed, record, words)));
     let withheld = corrections.withheld.iter().map(|entry| (entry.line, withheld_row("", entry, record, words)));
     let mut rows: Vec<_> = made.chain(withheld).collect();
-    rows.compact_sort_by_key(|(line, _)| *line);
+    rows.sort_by_key(|(line, _)| *line);
     rows.into_iter().map(|(_, row)| row).collect()
 }
 

@@ -34,25 +34,24 @@ impl Fact {
 /// Returns the key figures of the lead contest. While stations are missing, their number is left to the status label.
 pub(crate) fn contest_facts(record: &Record, contest: &Contest, turnout: Option<String>, words: &Words) -> Vec<Fact> {
     let count = accounts::contest_total(record, contest);
-    let stations = accounts::station_count(&count).filter(|_| record.progress(&contest.id).is_none());
-    let stations = stations
-        .filter(|_| contest.kind != ContestKind::Senate && places::are_stations(record, contest))
-        .map(|stations| match OmittedStations::new(record, contest) {
-            Some(OmittedStations { stations: all, .. }) => Fact::new(
-                key!("fact-stations"),
-                all,
-                format!("{} / {}", words.whole(stations), words.whole(all)),
-                words,
-            ),
-            None => Fact::from_number(key!("fact-stations"), stations, words),
-        });
+    let stations = if record.progress(&contest.id).is_none() { accounts::station_count(&count) } else { None };
+    let has_stations = contest.kind != ContestKind::Senate && places::are_stations(record, contest);
+    let stations = if has_stations { stations } else { None };
+    let stations = stations.map(|stations| match OmittedStations::new(record, contest) {
+        Some(OmittedStations { stations: all, .. }) => {
+            Fact::new(key!("fact-stations"), all, format!("{} / {}", words.whole(stations), words.whole(all)), words)
+        }
+        None => Fact::from_number(key!("fact-stations"), stations, words),
+    });
     let voters = if contest.kind == ContestKind::Senate { "electors" } else { "voters" };
     let figures = [(voters, count.account(Account::OnList)), ("ballots", accounts::ballots_cast(contest, &count))];
     // Ballot figures differ between contests, so show them only if there is just one.
     let is_single = lookup::first_round_count(&record.election) == 1;
     let figures =
         figures.into_iter().chain(Abstentions::new(&record.mappings, &contest.id).short_rows(&count)).filter_map(
-            |(key, number)| Some(Fact::from_number(&format!("fact-{key}"), number.filter(|_| is_single)?, words)),
+            |(key, number): (_, Option<_>)| {
+                if is_single { Some(Fact::from_number(&format!("fact-{key}"), number?, words)) } else { None }
+            },
         );
     stations
         .into_iter()

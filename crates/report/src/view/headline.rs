@@ -3,20 +3,19 @@
 //! The headline is derived from the outcomes and margins, and never claims more than the record. It names no winner
 //! while stations are missing or a question is open.
 
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words, key, tr};
+use saylau_record::record::Record;
+use saylau_record::state::State;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::law::ContestResult;
-use saylau_tally::outcome::{DecisionKind, Determination, ListSeats, Outcome, QuestionKind, RecordedDecision};
-use saylau_tally::sort::CompactSort;
+use saylau_tally::outcome::{DecisionKind, Determination, ListSeats, Outcome, QuestionKind, RecordedDecision, StepKey};
 
 use crate::view::chamber::Chamber;
 use crate::view::contest::is_open;
 use crate::view::near_threshold::NearThreshold;
 use crate::view::palette::Palette;
 use crate::view::{assumptions, commission_decisions, lookup, outstanding, rounds, standing, titles};
-use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, key, tr};
-use saylau_record::record::Record;
-use saylau_record::state::State;
 
 /// The headline of a result.
 #[derive(Default)]
@@ -117,7 +116,10 @@ fn against_all_remarks(record: &Record, words: &Words) -> Vec<String> {
         let id = &entry.constituency;
         let is_elected =
             matches!(entry.outcome, Outcome::Elected { .. }) && record.progress_in(&contest.id, id).is_none();
-        let flag = standing::against_all_flag(entry).filter(|_| is_elected)?;
+        if !is_elected {
+            return None;
+        }
+        let flag = standing::against_all_flag(entry)?;
         let sentence = wording::step(flag, &Names::new(&record.election, &contest.id, id, words), words);
         Some(if all.len() > 1 {
             format!("{}: {sentence}", titles::place(&record.election, contest, id, words))
@@ -206,7 +208,7 @@ fn contest_sentence(
         Outcome::NotAdopted => (key!("headline-question-not-adopted"), Values::default()),
         _ => return None,
     };
-    let place = contest.constituency(&determination.constituency).filter(|_| contest.constituencies.len() > 1);
+    let place = if contest.constituencies.len() > 1 { contest.constituency(&determination.constituency) } else { None };
     let place = place.map_or_default(|place| format!(", {}", titles::constituency(place, words)));
     let title = titles::contest(&record.election, contest, words) + &place;
     Some(words.say(key, &values.text("title", title)))
@@ -231,9 +233,12 @@ fn multi_contest_headline(record: &Record, last: &[(&Contest, &Determination)], 
         let so_far = words.say(key!("headline-contests"), &values.number("decided", decided as u64, words));
         return counting_headline((decided > 0).then_some(so_far), words);
     }
-    let each = last
-        .iter()
-        .map(|(contest, entry)| contest_sentence(record, contest, entry, words).filter(|_| last.len() <= MAX_NAMED));
+    let each =
+        last.iter().map(
+            |(contest, entry)| {
+                if last.len() <= MAX_NAMED { contest_sentence(record, contest, entry, words) } else { None }
+            },
+        );
     let has_answers = |(contest, entry): &(&Contest, &Determination)| {
         Names::new(&record.election, &contest.id, &entry.constituency, words).are_answers()
     };
@@ -245,7 +250,7 @@ fn multi_contest_headline(record: &Record, last: &[(&Contest, &Determination)], 
     let first = if let Some(each) = each {
         each.join(" ")
     } else if let Some(seats) =
-        last.iter().map(|entry| seats(entry).filter(|_| !has_answers(entry))).sum::<Option<u64>>()
+        last.iter().map(|entry| if has_answers(entry) { None } else { seats(entry) }).sum::<Option<u64>>()
     {
         words.say(key!("headline-seats-decided"), &values.number("seats", seats, words))
     } else {
@@ -287,7 +292,7 @@ fn constituencies_headline(
     let void = titles::constituencies(with(|outcome| *outcome == Outcome::NotValid), words);
     let void =
         (!void.is_empty()).then(|| words.say(key!("stand-no-quorum"), &Values::default().names("list", void, words)));
-    let only = last.iter().find(decided).filter(|_| decided_count == 1);
+    let only = if decided_count == 1 { last.iter().find(decided) } else { None };
     let senator = only.and_then(|(contest, entry)| senator_sentence(record, contest, entry, words));
     Headline {
         first: senator.unwrap_or_else(|| words.say(key, &values)),
@@ -304,7 +309,10 @@ fn senator_sentence(
     words: &Words,
 ) -> Option<String> {
     let Outcome::Elected { elected } = &determination.outcome else { return None };
-    let region = contest.constituency(&determination.constituency).filter(|_| contest.kind == ContestKind::Senate)?;
+    if contest.kind != ContestKind::Senate {
+        return None;
+    }
+    let region = contest.constituency(&determination.constituency)?;
     let names = Names::new(&record.election, &contest.id, &region.id, words);
     Some(tr!(words, "headline-senator", option = names.options(elected), region = titles::constituency(region, words)))
 }
@@ -361,7 +369,7 @@ fn single_ballot_headline(
         Outcome::Seats { seats, vacant } => {
             let all = seats.iter().map(ListSeats::taken).sum::<u64>() + vacant;
             let mut won: Vec<_> = seats.iter().filter(|list| list.seats > 0).collect();
-            won.compact_sort_by_key(|list| std::cmp::Reverse(list.taken()));
+            won.sort_by_key(|list| std::cmp::Reverse(list.taken()));
             let Some(first) = won.first() else { return Headline::plain(outcome_text()) };
             let values = Values::default().number("seats", first.taken(), words).number("all", all, words);
             let (tied, behind) = won.split_at(won.partition_point(|list| list.taken() == first.taken()));
@@ -377,7 +385,7 @@ fn single_ballot_headline(
             let below = determination
                 .steps
                 .iter()
-                .filter(|step| ["list-below-bar", "own-bar-missed"].contains(&step.key.as_str()))
+                .filter(|step| [StepKey::ListBelowBar, StepKey::OwnBarMissed].contains(&step.key))
                 .count();
             let below = (below > 0).then(|| tr!(words, "stand-below", lists = below));
             Headline {

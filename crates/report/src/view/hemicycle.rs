@@ -4,8 +4,6 @@
 //! computed in integers with Bhaskara I's rational approximation of the sine, whose error of about 0.15% of the radius
 //! is invisible.
 
-use saylau_tally::sort::CompactSort;
-
 /// The radius of the outermost row.
 const OUTER_RADIUS: u64 = 1000;
 /// The radius of the innermost row.
@@ -53,7 +51,7 @@ pub(crate) fn draw(lists: &[u64], vacant: u64) -> Option<Hemicycle> {
         }
     }
     // Sort from left to right, then from the outside in, so that each list's seats are contiguous.
-    places.compact_sort_by(|a, b| a.0.cmp(&b.0).then(b.1.cmp(&a.1)));
+    places.sort_by(|a, b| a.0.cmp(&b.0).then(b.1.cmp(&a.1)));
     let colours = lists.iter().zip(1..).flat_map(|(seats, colour)| (0..*seats).map(move |_| colour));
     let colours = colours.chain((0..vacant).map(|_| 0));
     let seats = places.iter().zip(colours).map(|((angle, radius), colour)| seat(*angle, *radius, colour)).collect();

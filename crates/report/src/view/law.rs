@@ -39,7 +39,7 @@ pub(crate) fn sentences(record: &Record, words: &Words) -> Vec<String> {
 
 /// Returns the name of the edition in force on the day of voting, if a different one was applied.
 pub(crate) fn edition_in_force(record: &Record) -> Option<&'static str> {
-    record.edition_in_force().map(Edition::name).filter(|_| record.is_what_if())
+    if record.is_what_if() { record.edition_in_force().map(Edition::name) } else { None }
 }
 
 /// Returns a sentence that names the edition in force on the day of voting, if a different one was applied.

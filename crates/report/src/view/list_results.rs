@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use saylau_i18n::Words;
-use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome, Step, Value};
+use saylau_tally::outcome::{Comparison, Determination, ListSeats, Outcome, Step, StepKey, Value};
 use saylau_tally::text::Id;
 
 use super::contest::threshold;
@@ -24,7 +24,7 @@ impl<'d> ListResults<'d> {
             _ => None,
         };
         let seats = if let Outcome::Seats { seats, .. } = &determination.outcome { &seats[..] } else { &[] };
-        let is_own = |step: &Step| step.key.starts_with("own-bar-") || step.key == "list-admitted-without-bar";
+        let is_own = |step: &Step| step.key.is_own_threshold() || step.key == StepKey::ListAdmittedWithoutBar;
         Self {
             // Reversed, so that the first comparison of a list is kept.
             thresholds: determination.steps.iter().rev().filter_map(compared).collect(),
@@ -41,7 +41,11 @@ impl<'d> ListResults<'d> {
 
     /// Returns an option's own threshold comparison if it has one, or else the common one.
     pub(crate) fn option_threshold(&self, option: &Id) -> Option<Comparison> {
-        self.list_threshold(option).filter(|_| self.has_own_thresholds).or(self.common_threshold)
+        if self.has_own_thresholds {
+            self.list_threshold(option).or(self.common_threshold)
+        } else {
+            self.common_threshold
+        }
     }
 
     /// Returns the seats of an option, if the outcome allocates seats to lists.

@@ -9,7 +9,6 @@ use saylau_tally::election::{Contest, ContestKind, Role};
 use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Comparison, ListSeats};
 use saylau_tally::rules::CustomRule;
-use saylau_tally::sort::CompactSort;
 
 use crate::terminal::summary;
 use crate::view::contest::{self, ConstituencyView, OptionRow};
@@ -66,7 +65,7 @@ impl<'r> ListTotals<'r> {
             }
         }
         let mut totals: Vec<Total> = totals.into_values().collect();
-        totals.compact_sort_by_key(|total| Reverse((total.is_list, total.seats > 0, total.votes)));
+        totals.sort_by_key(|total| Reverse((total.is_list, total.seats > 0, total.votes)));
         Some(Self { totals, base, base_line: contest::base_line(record, contest, first, base, words) })
     }
 
@@ -79,10 +78,11 @@ impl<'r> ListTotals<'r> {
             fill: numbers::permille(total.votes, self.base),
             colour: palette.party(total.key),
             seats: words.whole(total.seats),
-            shortfall: total
-                .threshold
-                .filter(|_| contest.has_national_threshold())
-                .and_then(|comparison| shortfall_note(key!("mark-short"), comparison, words)),
+            shortfall: if contest.has_national_threshold() {
+                total.threshold.and_then(|comparison| shortfall_note(key!("mark-short"), comparison, words))
+            } else {
+                None
+            },
             won: total.seats > 0,
             ..OptionRow::default()
         };

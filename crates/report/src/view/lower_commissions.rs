@@ -6,7 +6,6 @@ use saylau_i18n::{Words, key, tr};
 use saylau_record::record::Record;
 use saylau_tally::finding::Code;
 use saylau_tally::parts::PartAcceptance;
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::{Id, visible};
 
 use crate::findings_csv;
@@ -28,12 +27,11 @@ pub(crate) struct AcceptedRow {
 pub(crate) fn accepted_rows(record: &Record, words: &Words) -> Vec<AcceptedRow> {
     let election = &record.election;
     let row = |acceptance: &PartAcceptance| {
-        let contest = acceptance
-            .finding
-            .contest
-            .as_ref()
-            .and_then(|id| election.contest(id))
-            .filter(|_| election.contests.len() > 1);
+        let contest = if election.contests.len() > 1 {
+            acceptance.finding.contest.as_ref().and_then(|id| election.contest(id))
+        } else {
+            None
+        };
         let heading = words.finding_heading(&acceptance.finding.code);
         let details = if acceptance.unlisted > 0 {
             tr!(words, "below-unlisted", more = acceptance.unlisted)
@@ -51,7 +49,7 @@ pub(crate) fn accepted_rows(record: &Record, words: &Words) -> Vec<AcceptedRow> 
         }
     };
     let mut rows: Vec<_> = record.parts.acceptances.iter().map(row).collect();
-    rows.compact_sort_by(|a, b| a.part.cmp(&b.part));
+    rows.sort_by(|a, b| a.part.cmp(&b.part));
     rows
 }
 

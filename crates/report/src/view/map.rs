@@ -7,7 +7,6 @@ use crate::view::accounts::sum_counts;
 use saylau_tally::count::{Account, ContestSums, Count};
 use saylau_tally::election::{Contest, Region, Role};
 use saylau_tally::outcome::{Comparison, Determination, Outcome};
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use crate::view::contest::{self, ballot_order};
@@ -61,20 +60,27 @@ const MAX_PERCENT: u64 = 999;
 /// The number of classes in a legend.
 const CLASSES: u64 = 5;
 
+/// A contest with its sums, and its outcome if it has only one.
+#[derive(Clone, Copy)]
+pub(crate) struct MappedContest<'a> {
+    pub contest: &'a Contest,
+    pub sums: &'a ContestSums,
+    pub only: Option<&'a Determination>,
+}
+
 impl MapView {
     /// Builds the map, or returns `None` if the election's regions are not recognised. `only` is the determination of a
     /// contest with a single ballot paper; without it, the map shows no votes.
     pub(crate) fn new(
         record: &Record,
-        contest: &Contest,
-        sums: &ContestSums,
-        only: Option<&Determination>,
+        MappedContest { contest, sums, only }: MappedContest,
         palette: &Palette,
         words: &Words,
     ) -> Option<Self> {
         let places = tiles::tiles(&record.election)?;
-        let draw =
-            |name: String, part: &dyn Fn(&Id) -> Fraction| Mode::from_shares(record, &places, name, part, None, words);
+        let draw = |name: String, part: &dyn Fn(&Id) -> Fraction| {
+            Mode::from_shares(record, &places, Shares { name, part, bar: None }, words)
+        };
         let reported = |region: &Id| reporting_progress(record, contest, sums, region);
         let turnout = |region: &Id| {
             let count = region_accounts(sums, region);
@@ -85,7 +91,7 @@ impl MapView {
             modes.extend(draw(tr!(words, "map-reported"), &reported));
         }
         modes.extend(
-            only.and_then(|only| vote_modes(record, contest, sums, only, &places, palette, words))
+            only.and_then(|only| vote_modes(record, DecidedContest { contest, sums, only }, &places, palette, words))
                 .into_iter()
                 .flatten(),
         );
@@ -94,11 +100,18 @@ impl MapView {
     }
 }
 
+/// The shares that one mode of the map shows.
+struct Shares<'a> {
+    name: String,
+    part: &'a dyn Fn(&Id) -> Fraction,
+    bar: Option<Comparison>,
+}
+
 impl Mode {
     /// Returns the regions by decreasing share.
     pub(crate) fn ranked(&self) -> Vec<&TileView> {
         let mut tiles: Vec<_> = self.tiles.iter().collect();
-        tiles.compact_sort_by_key(|tile| std::cmp::Reverse(tile.fill));
+        tiles.sort_by_key(|tile| std::cmp::Reverse(tile.fill));
         tiles
     }
 
@@ -106,9 +119,7 @@ impl Mode {
     fn from_shares(
         record: &Record,
         places: &[Tile],
-        name: String,
-        part: &dyn Fn(&Id) -> Fraction,
-        bar: Option<Comparison>,
+        Shares { name, part, bar }: Shares,
         words: &Words,
     ) -> Option<Self> {
         let regions = record.election.regions.iter();
@@ -136,12 +147,18 @@ impl Mode {
     }
 }
 
+/// A contest with its sums and the outcome of one ballot paper.
+#[derive(Clone, Copy)]
+struct DecidedContest<'a> {
+    contest: &'a Contest,
+    sums: &'a ContestSums,
+    only: &'a Determination,
+}
+
 /// Builds the modes that show votes: the share of the decisive option, and the leader if that varies by region.
 fn vote_modes(
     record: &Record,
-    contest: &Contest,
-    sums: &ContestSums,
-    only: &Determination,
+    DecidedContest { contest, sums, only }: DecidedContest,
     places: &[Tile],
     palette: &Palette,
     words: &Words,
@@ -157,15 +174,15 @@ fn vote_modes(
     };
     let place = |id: &Id| lookup::option_index(constituency, id);
     let yes = constituency.options.iter().position(|option| option.role == Role::Yes);
-    let near = NearThreshold::find(only).filter(|_| yes.is_none()).and_then(|near| place(&near.option));
+    let near = if yes.is_none() { NearThreshold::find(only).and_then(|near| place(&near.option)) } else { None };
     let first = yes.or_else(|| place(standing::leaders(constituency, nation).first()?.0));
     let names = Names::new(&record.election, &contest.id, &constituency.id, words).short();
     let option_name = |index: &usize| names.option(&constituency.options[*index].id);
     let mut shown: Vec<usize> = near.into_iter().chain(first).collect();
     shown.dedup();
-    let modes = shown
-        .iter()
-        .filter_map(|index| Mode::from_shares(record, places, option_name(index), &share(*index), bar, words));
+    let modes = shown.iter().filter_map(|index| {
+        Mode::from_shares(record, places, Shares { name: option_name(index), part: &share(*index), bar }, words)
+    });
     let mut modes: Vec<Mode> = modes.collect();
     let tiles = record.election.regions.iter().zip(places).map(|(region, place)| {
         let empty = empty_tile(*place, region, words);

@@ -49,12 +49,18 @@ impl<'r> Lead<'r> {
     }
 }
 
+/// A ballot paper with its figures and outcome.
+#[derive(Clone, Copy)]
+pub(crate) struct DecidedPaper<'a> {
+    pub constituency: &'a Constituency,
+    pub count: &'a Count,
+    pub determination: &'a Determination,
+}
+
 /// Describes the closest margin of a constituency. Returns the gap in votes, if it can be expressed in votes, and a
 /// sentence.
 pub(crate) fn describe_closest(
-    constituency: &Constituency,
-    count: &Count,
-    determination: &Determination,
+    DecidedPaper { constituency, count, determination }: DecidedPaper,
     margin: &Margin,
     names: &Names,
     words: &Words,
@@ -139,5 +145,5 @@ fn moved_seat<'s>(before: &'s [ListSeats], after: &'s [ListSeats]) -> Option<(&'
     changed.retain(|_, (was, is)| was != is);
     let lost = changed.iter().find(|(_, (was, is))| *was == is + 1);
     let won = changed.iter().find(|(_, (was, is))| was + 1 == *is);
-    lost.zip(won).filter(|_| changed.len() == 2).map(|((from, _), (to, _))| (*from, *to))
+    if changed.len() == 2 { lost.zip(won).map(|((from, _), (to, _))| (*from, *to)) } else { None }
 }

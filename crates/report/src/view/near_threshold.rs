@@ -1,10 +1,8 @@
 //! Finds the option nearest to its threshold and places it on a magnified scale.
 
-use saylau_tally::outcome::{Comparison, Determination, Value};
+use saylau_i18n::{Words, numbers};
+use saylau_tally::outcome::{Comparison, Determination, StepKey, Value};
 use saylau_tally::text::Id;
-
-use saylau_i18n::Words;
-use saylau_i18n::numbers;
 
 /// An option within one percentage point of its threshold.
 pub(crate) struct NearThreshold {
@@ -30,11 +28,11 @@ impl NearThreshold {
     /// Returns the option nearest to its threshold, or `None` if none is within one percentage point.
     pub(crate) fn find(determination: &Determination) -> Option<Self> {
         let compared = determination.steps.iter().filter_map(|step| {
-            let (name, met) = match step.key.as_str() {
-                "list-admitted" | "own-bar-met" => ("list", true),
-                "list-below-bar" | "own-bar-missed" => ("list", false),
-                "majority-reached" => ("option", true),
-                "majority-missed" => ("option", false),
+            let (name, met) = match step.key {
+                StepKey::ListAdmitted | StepKey::OwnBarMet => ("list", true),
+                StepKey::ListBelowBar | StepKey::OwnBarMissed => ("list", false),
+                StepKey::MajorityReached => ("option", true),
+                StepKey::MajorityMissed => ("option", false),
                 _ => return None,
             };
             let (comparison, Value::Option(option)) = (step.comparison?, step.values.get(name)?) else { return None };

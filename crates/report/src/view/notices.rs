@@ -12,9 +12,11 @@ pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
     let (mut before_vote, mut before_runoff) = (Vec::new(), Vec::new());
     for contest in &record.election.contests {
         let first = rounds::first_round(&record.election, contest);
-        for paper in contest.constituencies.iter().filter(|_| contest.first_round().is_none()) {
-            let withdrawn = paper.options.iter().filter(|option| option.role == Role::Withdrawn);
-            before_vote.extend(withdrawn.filter_map(|option| candidate(contest, paper, &option.id, words)));
+        if contest.first_round().is_none() {
+            for paper in &contest.constituencies {
+                let withdrawn = paper.options.iter().filter(|option| option.role == Role::Withdrawn);
+                before_vote.extend(withdrawn.filter_map(|option| candidate(contest, paper, &option.id, words)));
+            }
         }
         if let Round::Second { dropped_out, .. } = &contest.round {
             let named = dropped_out

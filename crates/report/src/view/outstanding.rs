@@ -58,7 +58,7 @@ fn describe(
             continue;
         }
         let index = station.constituency.as_ref().and_then(|id| positions.get(id).copied());
-        let (place, has_begun) = match (&station.region, index.filter(|_| is_divided)) {
+        let (place, has_begun) = match (&station.region, if is_divided { index } else { None }) {
             (Some(region), _) => {
                 ((0, region_name(region)), sums.regions.values().any(|regions| regions.contains_key(region)))
             }
@@ -77,9 +77,11 @@ fn describe(
     for region in expected.iter().flat_map(|expected| &expected.regions).filter(|id| !rejected_regions.contains(id)) {
         places.entry((0, region_name(region))).or_default();
     }
-    for (index, paper) in contest.constituencies.iter().enumerate().filter(|_| is_divided) {
-        if !sums.constituencies.contains_key(&paper.id) && !covered.contains(&paper.id) {
-            places.entry((index + 1, titles::constituency(paper, words))).or_default();
+    if is_divided {
+        for (index, paper) in contest.constituencies.iter().enumerate() {
+            if !sums.constituencies.contains_key(&paper.id) && !covered.contains(&paper.id) {
+                places.entry((index + 1, titles::constituency(paper, words))).or_default();
+            }
         }
     }
 

@@ -2,7 +2,7 @@
 
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Words, numbers, tr};
-use saylau_tally::outcome::{Determination, Step};
+use saylau_tally::outcome::{Determination, Step, StepKey};
 
 use crate::view::contest::threshold_votes;
 
@@ -31,7 +31,7 @@ impl Quorum {
             share: numbers::percent_near_threshold(first.part, first.whole, first.bar, words.language()),
             fill: numbers::permille(first.part, first.whole),
             point: numbers::permille(threshold_votes(*first), first.whole),
-            is_turnout: steps(determination).next().is_some_and(|step| step.key.starts_with("quorum-")),
+            is_turnout: steps(determination).next().is_some_and(|step| step.key.is_quorum()),
             met: compared.iter().all(|comparison| comparison.met),
         })
     }
@@ -39,5 +39,8 @@ impl Quorum {
 
 /// Returns the steps that concern a quorum.
 pub(crate) fn steps(determination: &Determination) -> impl Iterator<Item = &Step> {
-    determination.steps.iter().filter(|step| step.key.contains("quorum-") || step.key.starts_with("attendance-"))
+    determination
+        .steps
+        .iter()
+        .filter(|step| step.key.is_quorum() || step.key.is_attendance() || step.key == StepKey::SecondQuorumReading)
 }

@@ -7,7 +7,7 @@ use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Values, Words, key, numbers, tr};
 use saylau_record::record::Record;
 use saylau_tally::election::{Constituency, Contest};
-use saylau_tally::outcome::{Determination, Outcome, RankedRound, Value};
+use saylau_tally::outcome::{Determination, Outcome, RankedRound, StepKey, Value};
 use saylau_tally::rules::ranked::Method;
 use saylau_tally::text::{Id, Language};
 
@@ -24,7 +24,7 @@ pub(crate) struct Ranked {
     /// The chart legend.
     pub(crate) legend: String,
     /// The rounds, split over several tables.
-    pub(crate) tables: Vec<Table>,
+    pub(crate) tables: Vec<RoundsTable>,
     /// A description of each round.
     pub(crate) story: Vec<String>,
 }
@@ -45,13 +45,13 @@ pub(crate) struct Bar {
 }
 
 /// A table with a column for each round.
-pub(crate) struct Table {
+pub(crate) struct RoundsTable {
     pub(crate) head: Vec<String>,
-    pub(crate) rows: Vec<Row>,
+    pub(crate) rows: Vec<RoundsRow>,
 }
 
 /// A row for a candidate, a kind of inactive vote, or the quota.
-pub(crate) struct Row {
+pub(crate) struct RoundsRow {
     pub(crate) name: String,
     pub(crate) is_candidate: bool,
     pub(crate) cells: Vec<Cell>,
@@ -127,13 +127,17 @@ impl Ranked {
     }
 }
 
-impl Table {
+impl RoundsTable {
     /// Splits the table into parts of similar width that fit on a sheet, dropping empty rows from each.
     fn split(&self) -> Vec<Self> {
         let width = self.head.len().div_ceil(self.head.len().div_ceil(ROUNDS_PER_TABLE));
         let part = |from: usize| {
             let rounds = from..self.head.len().min(from + width);
-            let row = |row: &Row| Row { name: row.name.clone(), cells: row.cells[rounds.clone()].to_vec(), ..*row };
+            let row = |row: &RoundsRow| RoundsRow {
+                name: row.name.clone(),
+                cells: row.cells[rounds.clone()].to_vec(),
+                ..*row
+            };
             let rows = self.rows.iter().map(row).filter(|row| row.cells.iter().any(|cell| !cell.votes.is_empty()));
             Self { head: self.head[rounds.clone()].to_vec(), rows: rows.collect() }
         };
@@ -201,13 +205,12 @@ impl RoundFormatter<'_> {
         elected.iter().map(in_round).chain([led]).collect::<Vec<_>>().join(" ")
     }
 
-    fn table(&self, order: &[&Id]) -> Table {
+    fn table(&self, order: &[&Id]) -> RoundsTable {
         let (rounds, words) = (&self.determination.rounds, self.words);
         let row = |name: String, id: Option<&Id>, gains: bool, votes: &dyn Fn(&RankedRound) -> Option<u64>| {
             let cell = |(at, round): (usize, &RankedRound)| {
                 let Some(now) = votes(round) else { return Cell::default() };
-                let before =
-                    at.checked_sub(1).filter(|_| gains).map_or(now, |before| votes(&rounds[before]).unwrap_or(0));
+                let before = if gains && at > 0 { votes(&rounds[at - 1]).unwrap_or(0) } else { now };
                 let sign = if now > before { '+' } else { '−' };
                 Cell {
                     votes: self.votes(now),
@@ -219,9 +222,9 @@ impl RoundFormatter<'_> {
                     elected: id.is_some_and(|id| round.elected.contains(id)),
                 }
             };
-            Row { name, is_candidate: id.is_some(), cells: rounds.iter().enumerate().map(cell).collect() }
+            RoundsRow { name, is_candidate: id.is_some(), cells: rounds.iter().enumerate().map(cell).collect() }
         };
-        let mut rows: Vec<Row> = order
+        let mut rows: Vec<RoundsRow> = order
             .iter()
             .map(|id| row(self.names.option(id), Some(id), true, &|round| round.votes.get(*id).copied()))
             .collect();
@@ -232,7 +235,7 @@ impl RoundFormatter<'_> {
             rows.push(row(name, None, true, &|round| Some(round.inactive.get(reason).copied().unwrap_or(0))));
         }
         let head = (1..=rounds.len()).map(|number| tr!(words, "ranked-round", round = number));
-        Table { head: head.collect(), rows }
+        RoundsTable { head: head.collect(), rows }
     }
 
     fn describe_round(&self, round: &RankedRound, number: u64, order: &[&Id]) -> String {
@@ -268,8 +271,9 @@ impl RoundFormatter<'_> {
     fn ties(&self, number: u64) -> Vec<String> {
         let (mut sentences, mut in_round) = (Vec::new(), false);
         for step in &self.determination.steps {
-            if !step.key.starts_with("decided-by-") {
-                in_round = step.key != "ranked-elected" && step.values.get("round") == Some(&Value::Number(number));
+            if !step.key.is_decision() {
+                in_round =
+                    step.key != StepKey::RankedElected && step.values.get("round") == Some(&Value::Number(number));
             }
             if in_round {
                 sentences.push(wording::step(step, &self.names, self.words));

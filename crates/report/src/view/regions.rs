@@ -1,14 +1,13 @@
 //! The votes of a national contest by region.
 
+use saylau_i18n::{Words, numbers, tr};
+use saylau_record::record::Record;
 use saylau_tally::count::{Account, ContestSums, Count};
 use saylau_tally::election::Contest;
-use saylau_tally::outcome::Determination;
-use saylau_tally::sort::CompactSort;
+use saylau_tally::outcome::{Determination, StepKey};
 use saylau_tally::text::Id;
 
 use crate::view::contest::{format_share, region_name, threshold};
-use saylau_i18n::{Words, numbers, tr};
-use saylau_record::record::Record;
 
 /// The maximum number of option columns that fit on a sheet. `results.csv` has all options.
 const MAX_COLUMNS: usize = 10;
@@ -59,7 +58,7 @@ impl RegionTable {
         let regions = sums.regions.get(&constituency.id)?;
         let nation = sums.constituencies.get(&constituency.id)?;
         let mut order: Vec<usize> = (0..constituency.options.len()).collect();
-        order.compact_sort_by(|a, b| nation.votes[*b].cmp(&nation.votes[*a]));
+        order.sort_by(|a, b| nation.votes[*b].cmp(&nation.votes[*a]));
         order.truncate(MAX_COLUMNS);
         let named = record.election.regions.iter().map(|region| &region.id).filter(|id| regions.contains_key(*id));
         let unnamed = regions.keys().filter(|id| record.election.regions.iter().all(|region| &region.id != *id));
@@ -108,7 +107,7 @@ pub(crate) fn pooled_note(record: &Record, contest: &Id, constituency: &Id, word
 
 /// Returns `true` if shares are relative to all ballots rather than to the votes.
 pub(crate) fn base_is_all_ballots(determination: &Determination) -> bool {
-    determination.steps.iter().any(|step| step.key.starts_with("base-ballots"))
+    determination.steps.iter().any(|step| matches!(step.key, StepKey::BaseBallots | StepKey::BaseBallotsSummed))
 }
 
 /// Returns the base of a region's shares, defined in the same way as nationally.

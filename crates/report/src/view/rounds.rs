@@ -8,7 +8,7 @@ use saylau_record::record::Record;
 use saylau_tally::election::{Contest, ContestKind, Election, Round};
 use saylau_tally::finding::Code;
 use saylau_tally::law::ContestResult;
-use saylau_tally::outcome::{Determination, Value};
+use saylau_tally::outcome::{Determination, StepKey, Value};
 use saylau_tally::text::Id;
 
 use crate::view::titles::is_majilis;
@@ -25,7 +25,7 @@ pub(crate) fn runoff<'e>(election: &'e Election, first: &Contest) -> Option<&'e 
 
 /// Returns `true` if the only candidate left in a runoff is elected without a vote.
 pub(crate) fn is_unopposed(determination: &Determination) -> bool {
-    determination.steps.iter().any(|step| step.key == "elected-without-vote")
+    determination.steps.iter().any(|step| step.key == StepKey::ElectedWithoutVote)
 }
 
 /// Returns `true` if any votes of `runoff` are counted in `constituency`, or none are needed there.
@@ -84,7 +84,14 @@ pub(crate) fn display_order(record: &Record) -> Vec<(usize, &Contest, &ContestRe
     ordered.sort_by_cached_key(|(_, contest, _)| {
         let first = first_round(election, contest);
         let place = places.get(&first.id).copied();
-        let body = majilis.filter(|_| is_majilis(first)).or(maslikhat.filter(|_| is_maslikhat(first))).or(place);
+        let body = if is_majilis(first) {
+            majilis
+        } else if is_maslikhat(first) {
+            maslikhat
+        } else {
+            None
+        }
+        .or(place);
         let round = match (&contest.round, &first.constituencies[..]) {
             (Round::First, _) => 1,
             (_, [only]) if has_begun(record, contest, &only.id) => 0,

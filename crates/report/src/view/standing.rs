@@ -3,7 +3,6 @@
 use saylau_tally::count::Count;
 use saylau_tally::election::{Constituency, Contest, Role};
 use saylau_tally::outcome::{Determination, Outcome, Step};
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use crate::view::{rounds, status};
@@ -21,7 +20,8 @@ pub(crate) fn outcome(record: &Record, contest: &Contest, determination: &Determ
             let outcome = describe_first_round(record, contest, determination, &names, words)
                 .unwrap_or_else(|| wording::outcome(determination, &names, words));
             // Other constituencies are still being counted, so show that this one is complete.
-            match count.filter(|_| record.progress(contest_id).is_some()) {
+            let count = if record.progress(contest_id).is_some() { count } else { None };
+            match count {
                 Some(count) => {
                     let all =
                         saylau_record::state::Progress { counted: count.stations, stations: Some(count.stations) };
@@ -58,7 +58,7 @@ fn describe_first_round(
 pub(crate) fn leaders<'a>(constituency: &'a Constituency, count: &Count) -> Vec<(&'a Id, u64)> {
     let options = constituency.options.iter().zip(&count.votes);
     let mut ranked: Vec<_> = options.filter(|(option, _)| option.role != Role::AgainstAll).collect();
-    ranked.compact_sort_by_key(|(_, votes)| std::cmp::Reverse(**votes));
+    ranked.sort_by_key(|(_, votes)| std::cmp::Reverse(**votes));
     ranked.into_iter().map(|(option, votes)| (&option.id, *votes)).collect()
 }
 

@@ -56,7 +56,11 @@ pub(crate) fn coverage_note(record: &Record, words: &Words) -> Option<String> {
     let part = record.election.part.as_ref();
     let part = part.map(|part| tr!(words, "expected-part", part = part.get(words.language())));
     let all_in = expected_station_count(record).map(|stations| tr!(words, "expected-all-in", stations));
-    part.into_iter().chain(all_in).reduce(|part, all_in| format!("{part} {all_in}")).filter(|_| !lacks_stations(record))
+    if lacks_stations(record) {
+        None
+    } else {
+        part.into_iter().chain(all_in).reduce(|part, all_in| format!("{part} {all_in}"))
+    }
 }
 
 /// Returns a sentence for each reason why the result is unresolved.

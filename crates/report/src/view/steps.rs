@@ -1,20 +1,19 @@
 //! The steps of a decision, with repetitive steps grouped into tables.
 
-use saylau_tally::outcome::{Step, Value};
-
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Words, citation, key, tr};
+use saylau_tally::outcome::{Step, StepKey, Value};
 
 /// A single step or a table of similar steps.
 pub(crate) enum Block {
     /// One step in a sentence.
     Sentence(Sentence),
     /// Lists or regions compared with a threshold.
-    Comparisons(Table<ComparisonRow>),
+    Comparisons(StepTable<ComparisonRow>),
     /// Quotas and remainders.
-    Quotas(Table<QuotaRow>),
+    Quotas(StepTable<QuotaRow>),
     /// Highest averages.
-    Averages(Table<AverageRow>),
+    Averages(StepTable<AverageRow>),
 }
 
 /// One step as text.
@@ -32,7 +31,7 @@ pub(crate) struct ComparisonView {
 }
 
 /// A table of steps of the same kind.
-pub(crate) struct Table<Row> {
+pub(crate) struct StepTable<Row> {
     pub(crate) citation: String,
     /// The message key of the first column's header.
     pub(crate) of: &'static str,
@@ -79,13 +78,15 @@ enum StepGroup {
 }
 
 fn step_group(step: &Step) -> StepGroup {
-    match step.key.as_str() {
-        "list-admitted" | "list-below-bar" | "nation-bar-met" | "nation-bar-missed" if step.comparison.is_some() => {
+    match step.key {
+        StepKey::ListAdmitted | StepKey::ListBelowBar | StepKey::NationBarMet | StepKey::NationBarMissed
+            if step.comparison.is_some() =>
+        {
             StepGroup::Lists
         }
-        "region-majority" | "region-no-majority" if step.comparison.is_some() => StepGroup::Regions,
-        "integer-seats" | "remainder-seat" => StepGroup::Quotas,
-        "average-seats" => StepGroup::Averages,
+        StepKey::RegionMajority | StepKey::RegionNoMajority if step.comparison.is_some() => StepGroup::Regions,
+        StepKey::IntegerSeats | StepKey::RemainderSeat => StepGroup::Quotas,
+        StepKey::AverageSeats => StepGroup::Averages,
         _ => StepGroup::Standalone,
     }
 }
@@ -126,14 +127,14 @@ impl Sentence {
     }
 }
 
-impl Table<ComparisonRow> {
+impl StepTable<ComparisonRow> {
     /// Returns the number of rows that reach the threshold.
     pub(crate) fn met(&self) -> usize {
         self.rows.iter().filter(|row| row.met).count()
     }
 }
 
-fn comparisons(run: &[Step], names: &Names, words: &Words) -> Table<ComparisonRow> {
+fn comparisons(run: &[Step], names: &Names, words: &Words) -> StepTable<ComparisonRow> {
     let rows = run.iter().filter_map(|step| {
         let comparison = step.comparison.as_ref()?;
         let value = |name| wording::values(step, names, words).take(name);
@@ -152,18 +153,22 @@ fn comparisons(run: &[Step], names: &Names, words: &Words) -> Table<ComparisonRo
     });
     let bar = run.iter().find_map(|step| step.comparison).map(|comparison| wording::threshold(comparison.bar, words));
     let regions = run.iter().any(|step| step.values.contains_key("region"));
-    let list_caption = if run[0].key.starts_with("nation-") { key!("caption-nation-bar") } else { key!("caption-bar") };
+    let list_caption = if matches!(run[0].key, StepKey::NationBarMet | StepKey::NationBarMissed) {
+        key!("caption-nation-bar")
+    } else {
+        key!("caption-bar")
+    };
     let (of, caption) =
         if regions { (key!("column-region"), key!("caption-regions")) } else { (key!("column-list"), list_caption) };
     let caption = bar.map_or_default(|bar| words.say_text(caption, "bar", &bar));
-    Table { citation: format_citation(run, words), of, caption, rows: rows.collect() }
+    StepTable { citation: format_citation(run, words), of, caption, rows: rows.collect() }
 }
 
-fn quotas(run: &[Step], names: &Names, words: &Words) -> Table<QuotaRow> {
+fn quotas(run: &[Step], names: &Names, words: &Words) -> StepTable<QuotaRow> {
     let has_remainder_seat = |list: Option<&Value>| {
-        run.iter().any(|step| step.key == "remainder-seat" && step.values.get("list") == list && list.is_some())
+        run.iter().any(|step| step.key == StepKey::RemainderSeat && step.values.get("list") == list && list.is_some())
     };
-    let lists = run.iter().filter(|step| step.key == "integer-seats");
+    let lists = run.iter().filter(|step| step.key == StepKey::IntegerSeats);
     let rows = lists.map(|step| {
         let value = |name| wording::values(step, names, words).take(name);
         QuotaRow {
@@ -174,7 +179,7 @@ fn quotas(run: &[Step], names: &Names, words: &Words) -> Table<QuotaRow> {
             extra: has_remainder_seat(step.values.get("list")),
         }
     });
-    Table {
+    StepTable {
         citation: format_citation(run, words),
         of: key!("column-list"),
         caption: tr!(words, "caption-quotas"),
@@ -182,7 +187,7 @@ fn quotas(run: &[Step], names: &Names, words: &Words) -> Table<QuotaRow> {
     }
 }
 
-fn averages(run: &[Step], names: &Names, words: &Words) -> Table<AverageRow> {
+fn averages(run: &[Step], names: &Names, words: &Words) -> StepTable<AverageRow> {
     let rows = run.iter().map(|step| {
         let value = |name| wording::values(step, names, words).take(name);
         AverageRow {
@@ -193,7 +198,7 @@ fn averages(run: &[Step], names: &Names, words: &Words) -> Table<AverageRow> {
             next: value("next"),
         }
     });
-    Table {
+    StepTable {
         citation: format_citation(run, words),
         of: key!("column-list"),
         caption: tr!(words, "caption-averages"),

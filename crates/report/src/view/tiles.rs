@@ -150,7 +150,10 @@ fn find_tile(region: &Region, layout: &[&Position]) -> Option<Tile> {
         })
     };
     let mut candidates = layout.iter().filter(|(.., place)| is_match(place));
-    let (_, column, row, place) = candidates.next().filter(|_| !names.is_empty())?;
+    if names.is_empty() {
+        return None;
+    }
+    let (_, column, row, place) = candidates.next()?;
     candidates.next().is_none().then_some(Tile { column: *column, row: *row, place })
 }
 

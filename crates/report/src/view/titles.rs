@@ -25,8 +25,9 @@ pub(crate) fn in_all_languages(title: impl Fn(&Words) -> String) -> Text {
 /// Returns the title of an election.
 pub(crate) fn election(election: &Election, words: &Words) -> String {
     let kinds = || election.contests.iter().map(|contest| kind_key(election, contest));
-    let first = kinds().next().flatten().filter(|_| is_placeholder(&election.title, &election.id));
-    match first.filter(|_| kinds().all(|key| key.is_some())) {
+    let first = if is_placeholder(&election.title, &election.id) { kinds().next().flatten() } else { None };
+    let first = if kinds().all(|key| key.is_some()) { first } else { None };
+    match first {
         None => words.translate(&election.title),
         Some(first) if kinds().all(|key| key == Some(first)) => words.message(first),
         Some(_) if election.contests.iter().all(is_majilis) => tr!(words, "kind-majilis"),
@@ -61,7 +62,7 @@ pub(crate) fn contest(election: &Election, contest: &Contest, words: &Words) -> 
     if others.peek().is_none() {
         return round.map_or_else(stored_title, |round| wording::capitalize(&round));
     }
-    let key = kind_key(election, first).filter(|_| !has_title(first));
+    let key = if has_title(first) { None } else { kind_key(election, first) };
     let name = match key.filter(|key| others.all(|other| kind_key(election, other) != Some(key))) {
         Some(key) => words.message(key),
         None => words.translate(&first.title),
@@ -129,7 +130,8 @@ pub(crate) fn constituencies<'r>(
 /// Returns the name of a constituency, with as much of the contest title as is needed to identify it.
 pub(crate) fn place(election: &Election, contest: &Contest, id: &Id, words: &Words) -> String {
     let first = rounds::first_round(election, contest);
-    let Some(paper) = contest.constituency(id).filter(|_| first.constituencies.len() > 1) else {
+    let paper = if first.constituencies.len() > 1 { contest.constituency(id) } else { None };
+    let Some(paper) = paper else {
         return self::contest(election, contest, words);
     };
     let name = constituency(paper, words);

@@ -58,7 +58,7 @@ impl SeenWriter<'_> {
         self.buffer.resize(ORIGIN + PAD, 0);
         // Only a number that ends in a digit can use a bitmap. Anything else, such as an email address, is hashed
         // directly.
-        let length = u8::try_from(number.len()).ok().filter(|_| number.last().is_some_and(u8::is_ascii_digit));
+        let length = if number.last().is_some_and(u8::is_ascii_digit) { u8::try_from(number.len()).ok() } else { None };
         let cell = length.and_then(|length| {
             self.buffer[ORIGIN + 1..][..number.len()].copy_from_slice(number);
             Some(View::new(&self.buffer, ORIGIN)?.cell(Bounds { before: 0, after: u16::from(length) + 1 }))

@@ -78,8 +78,10 @@ impl Block {
             cell.start + quotes..cell.end - quotes
         };
         let is_simple = line.cells().all(|cell| !padded[unquoted(cell)].contains(&b'"'));
-        for ((dictionary, codes), cell) in self.columns.iter_mut().zip(line.cells()).filter(|_| is_simple) {
-            codes.push(dictionary.code_in(padded, unquoted(cell)).into());
+        if is_simple {
+            for ((dictionary, codes), cell) in self.columns.iter_mut().zip(line.cells()) {
+                codes.push(dictionary.code_in(padded, unquoted(cell)).into());
+            }
         }
         is_simple
     }

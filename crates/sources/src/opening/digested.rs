@@ -70,8 +70,10 @@ impl Read for Digested {
             }
             self.length += read as u64;
             if read == 0 && !buffer.is_empty() {
-                let sha256 =
-                    self.hasher.take().filter(|_| is_wanted).map_or_default(|hasher| hexadecimal(&hasher.finalize()));
+                let sha256 = match self.hasher.take() {
+                    Some(hasher) if is_wanted => hexadecimal(&hasher.finalize()),
+                    _ => String::new(),
+                };
                 self.stamp.0.digest.get_or_init(|| Digest { sha256, length: self.length });
             }
         }

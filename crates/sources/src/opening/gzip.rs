@@ -22,7 +22,7 @@ impl<R: Read> Read for Gzip<R> {
                 return Ok(read);
             }
             let has_more = has_more(member.get_mut())?;
-            self.0 = self.0.take().filter(|_| has_more).map(|member| GzDecoder::new(member.into_inner()));
+            self.0 = if has_more { self.0.take().map(|member| GzDecoder::new(member.into_inner())) } else { None };
         }
         Ok(0)
     }

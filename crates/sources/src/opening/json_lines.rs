@@ -92,7 +92,7 @@ pub(super) fn keys(head: &[u8], is_array: bool) -> Option<Vec<String>> {
 
 /// A reader that yields one table line per input line. The header has no line in the input, so it ends with a carriage
 /// return, which ends a row but not a line.
-pub(super) struct Table<R> {
+pub(super) struct JsonLinesReader<R> {
     lines: BufReader<R>,
     keys: Vec<String>,
     delimiter: u8,
@@ -100,7 +100,7 @@ pub(super) struct Table<R> {
     row: Cursor<Vec<u8>>,
 }
 
-impl<R: Read> Table<R> {
+impl<R: Read> JsonLinesReader<R> {
     pub(super) fn new(lines: R, keys: Vec<String>, delimiter: u8) -> Self {
         let row = row(&keys, delimiter, '\r');
         Self { lines: BufReader::new(lines), keys, delimiter, line: Vec::new(), row }
@@ -141,7 +141,7 @@ fn row(cells: &[String], delimiter: u8, end: char) -> Cursor<Vec<u8>> {
     Cursor::new(format!("{text}{end}").into_bytes())
 }
 
-impl<R: Read> Read for Table<R> {
+impl<R: Read> Read for JsonLinesReader<R> {
     fn read(&mut self, buffer: &mut [u8]) -> io::Result<usize> {
         if self.row.fill_buf()?.is_empty() {
             self.line.clear();
@@ -159,7 +159,7 @@ mod tests {
     use super::*;
 
     fn table(text: &str) -> Option<String> {
-        io::read_to_string(Table::new(text.as_bytes(), keys(text.as_bytes(), false)?, b',')).ok()
+        io::read_to_string(JsonLinesReader::new(text.as_bytes(), keys(text.as_bytes(), false)?, b',')).ok()
     }
 
     #[test]

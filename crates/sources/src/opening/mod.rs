@@ -193,7 +193,8 @@ impl InputPath {
                 .read_to_end(&mut text)
                 .is_ok_and(|length| (length as u64) < MAX_SHARED_BYTES);
             let bytes = text.len();
-            Ok((opened.stamp.take().filter(|_| is_whole).map(|digest| (text.into(), opened.read_as, digest)), bytes))
+            let digest = if is_whole { opened.stamp.take() } else { None };
+            Ok((digest.map(|digest| (text.into(), opened.read_as, digest)), bytes))
         })
     }
 
@@ -231,26 +232,6 @@ impl InputPath {
     /// Opens a sheet, if this is the workbook that was opened last.
     pub(crate) fn reopen_workbook(&self, name: &str, wanted: &OpenSettings) -> Option<Result<Opened, Error>> {
         workbook::open_again_at(name, self, wanted)
-    }
-
-    /// Rejects a file whose text exceeds the in-memory limit, before its rows are parsed. Other errors are left to the
-    /// reader.
-    pub fn check_text_size(&self, name: &str, wanted: &OpenSettings) -> Result<(), Error> {
-        let most = wanted.max_text_bytes();
-        let mut file = self.open().map_err(|error| explain(name, error))?;
-        let kind = detect_kind(name, &mut file)?;
-        let refused = match kind {
-            Kind::Text if self.length() > Some(most) => Err(too_large(name, most)),
-            Kind::Gzip | Kind::Zstd | Kind::Zip => {
-                self.stream(name, &wanted.limited()).and_then(|mut opened| {
-                    // An archive declares the lengths of its members.
-                    let text = if kind == Kind::Zip { Ok(0) } else { io::copy(&mut opened.text, &mut io::sink()) };
-                    text.map(drop).map_err(|error| explain(name, error))
-                })
-            }
-            _ => Ok(()),
-        };
-        refused.or_else(|error| if error.kind() == ErrorKind::TooLarge { Err(error) } else { Ok(()) })
     }
 }
 
@@ -350,7 +331,7 @@ fn decoded(
     let mut text: Box<dyn Read + Send> = Box::new(Cursor::new(head).chain(text));
     if let Some(keys) = keys {
         read_as.container.get_or_insert_with(|| "jsonl".to_owned());
-        let table = json_lines::Table::new(text, keys, wanted.delimiter);
+        let table = json_lines::JsonLinesReader::new(text, keys, wanted.delimiter);
         text = Box::new(Bounded::new(table, wanted.max_bytes.unwrap_or(u64::MAX / MAX_RATIO)));
     }
     Ok(Opened { text, read_as: (read_as != ReadAs::default()).then_some(read_as), stamp })

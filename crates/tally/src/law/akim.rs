@@ -10,7 +10,7 @@ use super::plurality::{elect_by_plurality, tied_leaders};
 use super::replay::Replay;
 use super::rounds::{PreviousRound, Replacement, SecondRoundRule, second_round};
 use super::{Citation, Edition, Error};
-use crate::outcome::{Determination, Outcome};
+use crate::outcome::{Determination, Outcome, StepKey};
 
 /// Art. 113-7: if fewer than two candidates remain, the election is postponed by up to 15 days.
 const POSTPONEMENT: Citation = Citation::elections("113-7");
@@ -42,16 +42,16 @@ pub(super) fn decide_first_round(
     let mut determination = determine(tally, |trace| match tied_leaders(tally, &PLURALITY, trace)? {
         None => elect_by_plurality(tally, 1, &PLURALITY, trace, replay),
         Some(leaders) if has_repeat_voting(edition) => {
-            trace.add_step(TIE.step("runoff-of-tied").with("options", leaders.clone()));
+            trace.add_step(TIE.step(StepKey::RunoffOfTied).with("options", leaders.clone()));
             Ok(Outcome::Runoff { between: leaders })
         }
         Some(_) => {
-            trace.add_step(TIE.step("repeat-election"));
+            trace.add_step(TIE.step(StepKey::RepeatElection));
             Ok(Outcome::RepeatElection)
         }
     })?;
     if tally.contenders().len() == 1 {
-        determination.flags.push(POSTPONEMENT.step("akim-election-postponed"));
+        determination.flags.push(POSTPONEMENT.step(StepKey::AkimElectionPostponed));
     }
     Ok(determination)
 }

@@ -7,14 +7,13 @@ use jiff::civil::{Date, date};
 use super::base::build_determination;
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::electorate::missing_figure_outcome;
-use super::recall;
 use super::referendum::{self, check_quorum};
 use super::replay::{Answer, Replay};
-use super::{Citation, Edition};
+use super::{Citation, Edition, recall};
 use crate::annulment::{AnnulledStation, Annulment, Area};
 use crate::count::Account;
 use crate::election::{ContestKind, Region};
-use crate::outcome::{Determination, Outcome, Step, Value};
+use crate::outcome::{Determination, Outcome, Step, StepKey, Value};
 use crate::share::Threshold;
 
 /// Returns `true` if Art. 95 orders repeat voting in an annulled territorial unit.
@@ -110,7 +109,7 @@ pub(super) fn leave_open(tally: &ConstituencyCount, edition: &Edition) -> Determ
         ContestKind::MajilisList if !has_repeat_voting_in_units(edition) => Citation::elections("12"),
         ContestKind::MajilisList | ContestKind::MajilisConstituency => Citation::elections("96"),
     };
-    let trace = Trace { steps: vec![citation.step("annulled-seat-open")], flags: Vec::new() };
+    let trace = Trace { steps: vec![citation.step(StepKey::AnnulledSeatOpen)], flags: Vec::new() };
     build_determination(tally, Outcome::RepeatElection, trace)
 }
 
@@ -128,9 +127,9 @@ pub(super) fn record_steps(
         let awaited = if annulment.votes_again { all - repeated } else { 0 };
         let (citation, _) = annulment_rule(&tally.contest.kind, annulment.area, edition);
         let candidates = [
-            ("annulled", all, Some(annulment.date)),
-            ("repeat-voting-counted", repeated, annulment.repeat_date),
-            ("repeat-voting-awaited", awaited, None),
+            (StepKey::Annulled, all, Some(annulment.date)),
+            (StepKey::RepeatVotingCounted, repeated, annulment.repeat_date),
+            (StepKey::RepeatVotingAwaited, awaited, None),
         ];
         for (key, stations, date) in candidates.into_iter().filter(|(_, stations, _)| *stations > 0) {
             let step = citation.step(key).with("stations", stations);
@@ -157,11 +156,20 @@ fn quarter_flags(tally: &ConstituencyCount, regions: &[Region], edition: &Editio
     let is_of_region = |annulment: &&Annulment| annulment.area == Area::Region;
     let annulled: BTreeSet<_> = contest.annulments.iter().filter(is_of_region).map(|entry| &entry.place).collect();
     let shares = [
-        ("quarter-of-stations-annulled", stations.len() as u64, tally.count.stations.saturating_add(uncounted)),
-        ("quarter-of-regions-annulled", annulled.len() as u64, regions.len() as u64),
+        (StepKey::QuarterOfStationsAnnulled, stations.len() as u64, tally.count.stations.saturating_add(uncounted)),
+        (StepKey::QuarterOfRegionsAnnulled, annulled.len() as u64, regions.len() as u64),
     ];
     let quarters = shares.into_iter().filter(|(_, annulled, all)| *annulled > 0 && annulled.saturating_mul(4) >= *all);
     quarters.map(|(key, part, all)| citation.step(key).with("annulled", part).with("all", all)).collect()
+}
+
+/// A turnout, with the threshold that it must reach.
+#[derive(Clone, Copy)]
+pub(super) struct Quorum<'a> {
+    pub took_part: u64,
+    pub entitled: u64,
+    pub threshold: Threshold,
+    pub citation: &'a Citation,
 }
 
 /// Checks the quorum and records the step. Stops the decision if the quorum is missed.
@@ -170,9 +178,7 @@ fn quarter_flags(tally: &ConstituencyCount, regions: &[Region], edition: &Editio
 /// change the outcome, a ruling has to give it.
 pub(super) fn decide_quorum(
     tally: &ConstituencyCount,
-    (took_part, entitled): (u64, u64),
-    threshold: Threshold,
-    citation: &Citation,
+    Quorum { took_part, entitled, threshold, citation }: Quorum,
     trace: &mut Trace,
     replay: &mut Replay,
 ) -> Answer<()> {
@@ -198,7 +204,7 @@ pub(super) fn decide_quorum(
         return check_quorum(took_part, entitled, threshold, citation, trace);
     }
     for (reading, part, whole) in readings {
-        let step = citation.step("quorum-by-reading");
+        let step = citation.step(StepKey::QuorumByReading);
         let step = step.with("reading", Value::Word(format!("reading-{reading}")));
         trace.steps.extend(part.zip(whole).map(|(part, whole)| step.with("took_part", part).with("entitled", whole)));
     }

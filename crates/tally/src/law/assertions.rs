@@ -14,7 +14,6 @@ use crate::count::ContestSums;
 use crate::election::{ContestKind, Election, Role};
 use crate::outcome::{Determination, Outcome};
 use crate::share::Threshold;
-use crate::sort::CompactSort;
 use crate::text::Id;
 
 /// A comparison that must also hold for the paper ballots. If all assertions hold, the reported outcome is correct.
@@ -129,7 +128,10 @@ fn regional_comparisons(
     edition: &Edition,
 ) -> Result<Vec<(Id, Decisive)>, NoAssertions> {
     let ContestKind::Referendum { amends_constitution, .. } = case.contest.kind else { return Ok(Vec::new()) };
-    let Some(threshold) = edition.referendum_regions().filter(|_| amends_constitution != Some(false)) else {
+    if amends_constitution == Some(false) {
+        return Ok(Vec::new());
+    }
+    let Some(threshold) = edition.referendum_regions() else {
         return Ok(Vec::new());
     };
     let adopted = determination.outcome == Outcome::Adopted;
@@ -144,7 +146,7 @@ fn regional_comparisons(
         let needed = if adopted { needed } else { region_count.checked_sub(needed)?.checked_add(1)? };
         let mut leads: Vec<(i128, &RegionVote)> =
             votes.iter().filter(|vote| Threshold::MAJORITY.is_met(vote.yes, vote.base) == adopted).map(lead).collect();
-        leads.compact_sort_by_key(|(lead, _)| Reverse(*lead));
+        leads.sort_by_key(|(lead, _)| Reverse(*lead));
         leads.truncate(usize::try_from(needed).ok()?);
         let (builder, yes) = (ComparisonBuilder::on_paper(tally, determination)?, tally.with_role(Role::Yes).next()?);
         let comparison = |(_, vote): (i128, &RegionVote)| {

@@ -8,7 +8,7 @@ use super::electorate::missing_figure_outcome;
 use super::replay::{Answer, Replay, Stop};
 use super::{Citation, Edition, Error};
 use crate::count::Account;
-use crate::outcome::{Determination, Outcome, Step, Value};
+use crate::outcome::{Determination, Outcome, Step, StepKey, Value};
 use crate::rules::Base;
 use crate::text::Id;
 
@@ -41,7 +41,7 @@ pub(super) fn resolve_base(
         let base = tally.votes_cast()?;
         return Ok(Ok(ResolvedBase {
             base,
-            step: citation.step("base-votes").with("base", base),
+            step: citation.step(StepKey::BaseVotes).with("base", base),
             alternatives: Vec::new(),
         }));
     }
@@ -53,7 +53,7 @@ pub(super) fn resolve_base(
     if base == Base::Valid {
         let less_invalid = boxes.as_ref().and_then(BoxAccounts::valid_ballots);
         let alternatives = [tally.count.account(Account::Valid), less_invalid];
-        let step = citation.step("base-valid").with("base", votes);
+        let step = citation.step(StepKey::BaseValid).with("base", votes);
         return Ok(Ok(ResolvedBase { base: votes, step, alternatives: alternatives.into_iter().flatten().collect() }));
     }
     Ok(boxes.and_then(|boxes| boxes.resolve(votes, citation)).ok_or(Account::InBoxes))
@@ -67,8 +67,8 @@ fn resolve_multi_vote_base(
     citation: &Citation,
 ) -> Result<ResolvedBase, Account> {
     let (account, key) = match base {
-        Base::Ballots => (Account::InBoxes, "base-ballots"),
-        Base::Valid => (Account::Valid, "base-valid"),
+        Base::Ballots => (Account::InBoxes, StepKey::BaseBallots),
+        Base::Valid => (Account::Valid, StepKey::BaseValid),
     };
     let reported = if tally.count.stations == 0 { Some(0) } else { tally.count.account(account) };
     let base = reported.ok_or(account)?;
@@ -113,12 +113,12 @@ impl BoxAccounts {
 
     fn resolve(&self, votes: u64, citation: &Citation) -> Option<ResolvedBase> {
         if let Some(base) = self.stated {
-            let step = citation.step("base-ballots").with("base", base);
+            let step = citation.step(StepKey::BaseBallots).with("base", base);
             return Some(ResolvedBase { base, step, alternatives: self.summed.into_iter().collect() });
         }
         let base = self.summed?;
         let step = citation
-            .step("base-ballots-summed")
+            .step(StepKey::BaseBallotsSummed)
             .with("base", base)
             .with("votes", votes)
             .with("invalid", self.invalid?)
@@ -153,7 +153,7 @@ pub(super) fn decide_with_base<'a>(
         if ours != theirs {
             trace.add_flag(
                 citation
-                    .step("base-depends")
+                    .step(StepKey::BaseDepends)
                     .with("base", resolved.base)
                     .with("other_base", other)
                     .with("outcome", outcome_word(&ours))

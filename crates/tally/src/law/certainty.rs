@@ -14,10 +14,9 @@ use super::seat_range::{SeatRange, SeatRule};
 use crate::count::{Account, ContestSums, Count, Figure};
 use crate::election::{ContestKind, Election, Role};
 use crate::expected::{Expected, MissingStation};
-use crate::outcome::{Determination, Outcome};
+use crate::outcome::{Determination, Outcome, StepKey};
 use crate::rules::CustomRule;
 use crate::share::Threshold;
-use crate::sort::CompactSort;
 use crate::text::Id;
 
 /// The conclusions that are certain in a constituency whose missing stations and their voter numbers are known.
@@ -107,7 +106,7 @@ fn missing_stations<'a>(
             missing.push((station.on_list?, station));
         }
     }
-    missing.compact_sort_by(|(a, a_station), (b, b_station)| b.cmp(a).then_with(|| a_station.cmp(b_station)));
+    missing.sort_by(|(a, a_station), (b, b_station)| b.cmp(a).then_with(|| a_station.cmp(b_station)));
     (!missing.is_empty()).then_some(missing)
 }
 
@@ -220,11 +219,11 @@ fn candidate_standings(
     outstanding: u64,
     determination: &Determination,
 ) -> Option<Vec<OptionStanding>> {
-    let majority = builder.step("majority-reached").or_else(|| builder.step("majority-missed"));
+    let majority = builder.step(&StepKey::MajorityReached).or_else(|| builder.step(&StepKey::MajorityMissed));
     let threshold = majority.and_then(|step| step.comparison).map(|comparison| comparison.bar);
-    let has_no_ballots = determination.steps.iter().any(|step| step.key == "nobody-took-part");
+    let has_no_ballots = determination.steps.iter().any(|step| step.key == StepKey::NobodyTookPart);
     let mut contenders = tally.contenders();
-    contenders.compact_sort_by_key(|candidate| std::cmp::Reverse(tally.votes_for(*candidate)));
+    contenders.sort_by_key(|candidate| std::cmp::Reverse(tally.votes_for(*candidate)));
     let race = Race { tally, builder, contenders, outstanding };
     let standing = |candidate: usize| match threshold {
         _ if has_no_ballots => Some(Standing::Open),

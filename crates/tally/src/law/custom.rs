@@ -3,7 +3,7 @@
 
 use std::borrow::Cow;
 
-use super::annulment::decide_quorum;
+use super::annulment::{Quorum, decide_quorum};
 use super::base::{
     ballots_in_boxes, build_determination, decide_with_base, determine, missing_figure_determination, outcome_options,
     resolve_base,
@@ -20,7 +20,7 @@ use super::rounds::{Fallback, FirstRoundRule, PreviousRound, Replacement, Second
 use super::{Citation, Error, ranked};
 use crate::count::Account;
 use crate::election::Role;
-use crate::outcome::{Determination, Outcome};
+use crate::outcome::{Determination, Outcome, StepKey};
 use crate::rules::{Base, CustomRule};
 use crate::share::Threshold;
 use crate::text::Id;
@@ -80,7 +80,7 @@ fn check_turnout(
     let cast = ballots_in_boxes(tally, &citation)?;
     let entitled = eligible_voters(tally, first, &citation, trace)?;
     let cast = cast.ok_or_else(|| missing_figure_outcome(Account::InBoxes.name(), &citation, trace))?;
-    decide_quorum(tally, (cast, entitled), quorum, &citation, trace, replay)
+    decide_quorum(tally, Quorum { took_part: cast, entitled, threshold: quorum, citation: &citation }, trace, replay)
 }
 
 fn apply_rule(
@@ -149,12 +149,12 @@ fn decide_with_national_threshold(
     let citation = Citation::custom();
     let mut determination =
         decide_with_base(&nation.base_count(tally), base, &citation, replay, |base, trace, replay| {
-            trace.add_step(citation.step("nation-base").with("base", base));
+            trace.add_step(citation.step(StepKey::NationBase).with("base", base));
             rule.distribute(tally, base, Some(nation), trace, replay)
         })?;
     // The first step must record the constituency's base, not the national one.
     if let (Some(first), Ok(local)) = (determination.steps.first_mut(), resolve_base(tally, base, &citation)?)
-        && first.key.starts_with("base-")
+        && first.key.is_base()
     {
         *first = local.step;
     }
@@ -170,7 +170,12 @@ fn decide_question(
     decide_with_base(tally, base, &citation, replay, |base, trace, replay| {
         if let Some(quorum) = quorum {
             let entitled = eligible_voters(tally, None, &citation, trace)?;
-            decide_quorum(tally, (base, entitled), quorum, &citation, trace, replay)?;
+            decide_quorum(
+                tally,
+                Quorum { took_part: base, entitled, threshold: quorum, citation: &citation },
+                trace,
+                replay,
+            )?;
         }
         let adopted = check_adoption(tally, base, threshold, &citation, trace);
         Ok(if adopted { Outcome::Adopted } else { Outcome::NotAdopted })
@@ -191,7 +196,7 @@ pub(super) fn decide_second_round(
     };
     let is_called = previous.is_none_or(|previous| matches!(previous.determination.outcome, Outcome::Runoff { .. }));
     let first = previous.map(|previous| &previous.tally);
-    decide_with_quorum(tally, first, tally.contest.quorum.filter(|_| is_called), replay, |replay| {
+    decide_with_quorum(tally, first, if is_called { tally.contest.quorum } else { None }, replay, |replay| {
         second_round(tally, previous, &rule, replay)
     })
 }

@@ -10,16 +10,13 @@ use super::base::{build_determination, missing_figure_determination};
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::edition::{ConstituencyRule, Known, MaslikhatSeats, Provision};
 use super::national::NationalTotals;
-use super::referendum::Regions;
+use super::referendum::{self, Regions};
 use super::replay::{Replay, unused_decision_error};
 use super::rounds::{PreviousRound, validate_ballot};
-use super::{
-    Citation, Edition, Error, akim, annulment, custom, majilis, maslikhat, others, president, recall, referendum,
-    senate,
-};
+use super::{Citation, Edition, Error, akim, annulment, custom, majilis, maslikhat, others, president, recall, senate};
 use crate::count::ContestSums;
 use crate::election::{Constituency, Contest, ContestKind, Election, Region, Role, Round};
-use crate::outcome::{Determination, Outcome, RecordedDecision};
+use crate::outcome::{Determination, Outcome, RecordedDecision, StepKey};
 use crate::rules::{CustomRule, ListSettings};
 use crate::text::Id;
 
@@ -177,7 +174,7 @@ pub fn decide_election(
 fn partial_result(contest: &Contest, sums: &ContestSums) -> Result<ContestResult, Error> {
     let determine = |constituency| {
         let mut trace = Trace::default();
-        trace.add_step(Citation::custom().step("part-of-an-election"));
+        trace.add_step(Citation::custom().step(StepKey::PartOfAnElection));
         Ok(build_determination(
             &ConstituencyCount::new(contest, constituency, sums, &ListSettings::new())?,
             Outcome::Figures,
@@ -297,9 +294,9 @@ fn second_round(
         ContestKind::Akim => akim::decide_second_round(tally, previous, edition, replay),
         _ => custom::decide_second_round(tally, previous, replay),
     }?;
-    let pair = determination.steps.iter().find(|step| step.key == "second-round-pair");
+    let pair = determination.steps.iter().find(|step| step.key == StepKey::SecondRoundPair);
     if let (None, Some(step)) = (previous, pair.or(determination.steps.last())) {
-        determination.flags.push(step.citation.step("first-round-not-given"));
+        determination.flags.push(step.citation.step(StepKey::FirstRoundNotGiven));
     }
     Ok(determination)
 }
@@ -429,13 +426,13 @@ fn flag_unexpected_options(tally: &ConstituencyCount, edition: &Edition, determi
     let Some(citation) = determination.steps.first().map(|step| step.citation.clone()) else { return };
     let custom = matches!(tally.contest.kind, ContestKind::Custom(_));
     if !custom && !edition.against_all() && tally.with_role(Role::AgainstAll).next().is_some() {
-        determination.flags.push(citation.step("against-all-unforeseen"));
+        determination.flags.push(citation.step(StepKey::AgainstAllUnforeseen));
     }
     for option in tally.with_role(Role::Withdrawn) {
         let flag = if tally.contest.ranked_reading().is_some() {
-            citation.step("withdrawn-passed-over")
+            citation.step(StepKey::WithdrawnPassedOver)
         } else {
-            citation.step("withdrawn-on-ballot").with("votes", tally.votes_for(option))
+            citation.step(StepKey::WithdrawnOnBallot).with("votes", tally.votes_for(option))
         };
         determination.flags.push(flag.with("option", tally.id(option)));
     }

@@ -11,9 +11,8 @@ use crate::citation::{Act, Citation};
 use crate::comparisons::{Change, Decisive};
 use crate::count::Account;
 use crate::election::ContestKind;
-use crate::outcome::{Comparison, Determination, Outcome, Step, Value};
+use crate::outcome::{Comparison, Determination, Outcome, Step, StepKey, Value};
 use crate::share::Threshold;
-use crate::sort::CompactSort;
 use crate::text::Id;
 
 /// The comparisons that determine an outcome, with the ballot counts they apply to.
@@ -73,10 +72,10 @@ pub(super) struct ComparisonBuilder<'a> {
 
 impl<'a> ComparisonBuilder<'a> {
     pub(super) fn new(tally: &'a ConstituencyCount<'a>, determination: &'a Determination) -> Option<Self> {
-        let base = determination.steps.iter().find(|step| step.key.starts_with("base-"));
+        let base = determination.steps.iter().find(|step| step.key.is_base());
         let (votes, invalid) = (tally.votes_cast().ok()?, ballots_without_vote(tally)?);
         let (base_is_all_ballots, invalid, unaccounted) =
-            match base.filter(|step| step.key != "base-valid").and_then(|step| step.values.get("base")) {
+            match base.filter(|step| step.key != StepKey::BaseValid).and_then(|step| step.values.get("base")) {
                 Some(Value::Number(base)) => {
                     let invalid = invalid.unwrap_or_else(|| base.saturating_sub(votes));
                     (true, invalid, i128::from(*base) - i128::from(votes) - i128::from(invalid))
@@ -85,7 +84,7 @@ impl<'a> ComparisonBuilder<'a> {
             };
         let indices: BTreeMap<_, _> = tally.constituency.options.iter().map(|option| &option.id).zip(0..).collect();
         let is_admission = |step: &&Step| {
-            step.key == "list-admitted-without-bar"
+            step.key == StepKey::ListAdmittedWithoutBar
                 || step_threshold_comparison(step).is_some_and(|threshold| threshold.met)
         };
         let admitted = determination.steps.iter().filter(is_admission).filter_map(step_list);
@@ -109,17 +108,17 @@ impl<'a> ComparisonBuilder<'a> {
     }
 
     fn comparisons(&self, min_seats: u64) -> Option<Vec<SparseComparison<'a>>> {
-        const UNSUPPORTED_STEPS: [&str; 8] = [
-            "decided-by-lot",
-            "decided-by-ruling",
-            "reading-chosen",
-            "second-round-tied",
-            "runoff-share-reached",
-            "runoff-share-missed",
-            "nobody-took-part",
-            "equal-votes-for-seats",
+        const UNSUPPORTED_STEPS: [StepKey; 8] = [
+            StepKey::DecidedByLot,
+            StepKey::DecidedByRuling,
+            StepKey::ReadingChosen,
+            StepKey::SecondRoundTied,
+            StepKey::RunoffShareReached,
+            StepKey::RunoffShareMissed,
+            StepKey::NobodyTookPart,
+            StepKey::EqualVotesForSeats,
         ];
-        if self.determination.steps.iter().any(|step| UNSUPPORTED_STEPS.contains(&step.key.as_str())) {
+        if self.determination.steps.iter().any(|step| UNSUPPORTED_STEPS.contains(&step.key)) {
             return None;
         }
         let mut all = vec![self.weighted(Change::Nobody, &self.first_step()?.citation, &[], 1, false)?];
@@ -142,8 +141,8 @@ impl<'a> ComparisonBuilder<'a> {
         self.determination.steps.first()
     }
 
-    pub(super) fn step(&self, key: &str) -> Option<&'a Step> {
-        self.determination.steps.iter().find(|step| step.key == key)
+    pub(super) fn step(&self, key: &StepKey) -> Option<&'a Step> {
+        self.determination.steps.iter().find(|step| step.key == *key)
     }
 
     /// Builds a comparison from the weights of individual options and the weight of the base, which applies to every
@@ -191,7 +190,7 @@ impl<'a> ComparisonBuilder<'a> {
         };
         let closest = |options: &[usize], are_holders: bool| -> Vec<usize> {
             let mut sorted = options.to_vec();
-            sorted.compact_sort_by(|a, b| {
+            sorted.sort_by(|a, b| {
                 let order = strength(a).cmp(&strength(b));
                 seats(*a).cmp(&seats(*b)).then(if are_holders { order } else { order.reverse() })
             });
@@ -227,8 +226,8 @@ impl<'a> ComparisonBuilder<'a> {
     fn quorum_comparisons(&self) -> Option<Vec<SparseComparison<'a>>> {
         let is_senate = matches!(self.tally.contest.kind, ContestKind::Senate);
         let quorums = self.determination.steps.iter().filter(|step| {
-            ["quorum-reached", "quorum-missed", "sitting-quorum-reached", "sitting-quorum-missed"]
-                .contains(&step.key.as_str())
+            [StepKey::QuorumReached, StepKey::QuorumMissed, StepKey::SittingQuorumReached, StepKey::SittingQuorumMissed]
+                .contains(&step.key)
         });
         let quorum = |step: &'a Step| {
             let Comparison { whole, bar: threshold, met, .. } = step.comparison?;
@@ -257,14 +256,14 @@ impl<'a> ComparisonBuilder<'a> {
     /// Returns the comparisons for a vote on candidates. `leaders` are the winners or the runoff pair, and may be
     /// empty.
     fn candidate_comparisons(&self, leaders: &[Id]) -> Option<Vec<SparseComparison<'a>>> {
-        if let Some(step) = self.step("majority-reached") {
+        if let Some(step) = self.step(&StepKey::MajorityReached) {
             let winner = self.tally.index_of(leaders.first()?)?;
             let mut comparisons =
                 vec![self.threshold_comparison(&step.citation, winner, step.comparison?.bar, true)?];
             comparisons.extend(self.lead_comparisons(&step.citation, leaders)?);
             return Some(comparisons);
         }
-        let Some(step) = self.step("majority-missed") else {
+        let Some(step) = self.step(&StepKey::MajorityMissed) else {
             // Plurality decides, in a single round or in the second round.
             let step = self.determination.steps.last()?;
             return self.lead_comparisons(&step.citation, leaders);
@@ -289,7 +288,7 @@ impl<'a> ComparisonBuilder<'a> {
             let list = *self.indices.get(list)?;
             if let Some(Comparison { bar: threshold, met, .. }) = step_threshold_comparison(step) {
                 comparisons.push(self.threshold_comparison(&step.citation, list, threshold, met)?);
-            } else if step.key == "average-seats" {
+            } else if step.key == StepKey::AverageSeats {
                 averages[list].get_or_insert(step);
             }
         }
@@ -300,12 +299,12 @@ impl<'a> ComparisonBuilder<'a> {
             }
             return Some(comparisons);
         };
-        if let Some(rest) = self.step("rest-of-seats") {
+        if let Some(rest) = self.step(&StepKey::RestOfSeats) {
             comparisons.extend(self.runner_up_comparisons(rest, min_seats)?);
             return Some(comparisons);
         }
         comparisons.push(self.weighted(Change::Nobody, citation, &[], 0, false)?.add_admitted_weight(1)?);
-        let (mut won, quota) = (vec![0; averages.len()], self.step("quota"));
+        let (mut won, quota) = (vec![0; averages.len()], self.step(&StepKey::Quota));
         for list in seats {
             won[*self.indices.get(&list.option)?] = list.seats;
         }
@@ -357,8 +356,8 @@ impl<'a> ComparisonBuilder<'a> {
     /// seats (Law on Elections, Art. 97-1).
     fn runner_up_comparisons(&self, rest: &'a Step, min_seats: u64) -> Option<Vec<SparseComparison<'a>>> {
         let [leader] = &self.admitted[..] else { return None };
-        let step = self.step("next-list-admitted")?;
-        let reduced = self.step("reduced-seats").or_else(|| self.step("reduced-seats-least"))?;
+        let step = self.step(&StepKey::NextListAdmitted)?;
+        let reduced = self.step(&StepKey::ReducedSeats).or_else(|| self.step(&StepKey::ReducedSeatsLeast))?;
         let (
             Some(Value::Option(next)),
             Some(Value::Fraction(numerator, denominator)),
@@ -381,7 +380,7 @@ impl<'a> ComparisonBuilder<'a> {
             contenders.map(|other| self.lead_comparison(&step.citation, next, other)).collect::<Option<Vec<_>>>()?;
         let claim = seats.checked_mul(numerator)?;
         let leader_weight = |number: u64| i128::from(number).checked_mul(denominator);
-        let is_in_quota = self.step("next-list-in-quota").is_some();
+        let is_in_quota = self.step(&StepKey::NextListInQuota).is_some();
         let next_weight = |number: u64| leader_weight(if is_in_quota { number } else { 0 })?.checked_sub(claim);
         if *leader_seats > 0 {
             let parts = [(*leader, leader_weight(next_seats + 1)?), (next, next_weight(next_seats + 1)?)];
@@ -400,7 +399,7 @@ impl<'a> ComparisonBuilder<'a> {
 
     /// Returns the comparison of the total votes in favour of a question with its threshold.
     fn question_comparisons(&self) -> Option<Vec<SparseComparison<'a>>> {
-        let step = self.step("question-adopted").or_else(|| self.step("question-not-adopted"))?;
+        let step = self.step(&StepKey::QuestionAdopted).or_else(|| self.step(&StepKey::QuestionNotAdopted))?;
         let yes = self.tally.with_role(crate::election::Role::Yes).next()?;
         let Comparison { bar: threshold, met, .. } = step.comparison?;
         Some(vec![self.threshold_comparison(&step.citation, yes, threshold, met)?])
@@ -414,8 +413,11 @@ fn step_list(step: &Step) -> Option<&Id> {
 
 /// Returns the step's comparison of a list with the threshold, if it has one.
 fn step_threshold_comparison(step: &Step) -> Option<Comparison> {
-    step.comparison
-        .filter(|_| matches!(step.key.as_str(), "list-admitted" | "list-below-bar" | "own-bar-met" | "own-bar-missed"))
+    if matches!(step.key, StepKey::ListAdmitted | StepKey::ListBelowBar | StepKey::OwnBarMet | StepKey::OwnBarMissed) {
+        step.comparison
+    } else {
+        None
+    }
 }
 
 /// Returns the number of ballots without a valid vote, `Some(None)` if it is not reported, or `None` on overflow.

@@ -93,12 +93,14 @@ impl ListDeputies {
     /// Returns the deputies of each list that won seats. Returns none if there are no `lists`.
     pub fn all(election: &Election, edition: &Edition, results: &[ContestResult], lists: &[PartyList]) -> Vec<Self> {
         let mut all = Vec::new();
-        for (contest, result) in election.contests.iter().zip(results).filter(|_| !lists.is_empty()) {
-            let seating = edition.seating(&contest.kind);
-            for determination in &result.determinations {
-                let Outcome::Seats { seats, .. } = &determination.outcome else { continue };
-                let won = seats.iter().filter(|won| won.seats > 0);
-                all.extend(won.map(|won| Self::new(&contest.id, &determination.constituency, won, seating, lists)));
+        if !lists.is_empty() {
+            for (contest, result) in election.contests.iter().zip(results) {
+                let seating = edition.seating(&contest.kind);
+                for determination in &result.determinations {
+                    let Outcome::Seats { seats, .. } = &determination.outcome else { continue };
+                    let won = seats.iter().filter(|won| won.seats > 0);
+                    all.extend(won.map(|won| Self::new(&contest.id, &determination.constituency, won, seating, lists)));
+                }
             }
         }
         all

@@ -310,7 +310,10 @@ impl Edition {
     pub fn for_day(&'static self, day: Date) -> &'static Self {
         let is_covered = |former: &Self| self.release.is_none() && former.name == self.name;
         let in_force = Self::on(day).filter(|in_force| in_force.name != self.name);
-        in_force.filter(|_| Self::released_on(day, Some(Release::V0_7)).is_some_and(is_covered)).unwrap_or(self)
+        match in_force {
+            Some(edition) if Self::released_on(day, Some(Release::V0_7)).is_some_and(is_covered) => edition,
+            _ => self,
+        }
     }
 
     /// Returns the `named` edition [for the `day`](Self::for_day), or else the one in force, as far as these are known.

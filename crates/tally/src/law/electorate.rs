@@ -3,7 +3,7 @@
 use super::Citation;
 use super::constituency_count::{ConstituencyCount, Trace};
 use crate::count::Account;
-use crate::outcome::{Outcome, Question, QuestionKind, Value};
+use crate::outcome::{Outcome, Question, QuestionKind, StepKey, Value};
 use crate::text::Id;
 
 /// Returns the number of eligible voters from the constituency's definition, or else from the protocols. Raises a flag
@@ -21,7 +21,7 @@ pub(super) fn eligible_voters(
     let annulled = annulled.filter_map(|station| station.voters).fold(0, u64::saturating_add);
     match (tally.constituency.entitled, on_list) {
         (Some(entitled), Some(on_list)) if entitled != on_list.saturating_add(annulled) => {
-            let step = citation.step("entitled-differs");
+            let step = citation.step(StepKey::EntitledDiffers);
             trace.add_flag(step.with("entitled", entitled).with("on_list", on_list));
             Ok(entitled)
         }
@@ -39,7 +39,7 @@ pub(super) fn eligible_voters(
 /// maslikhat seat was previously filled.
 pub(super) fn missing_figure_outcome(figure: &str, citation: &Citation, trace: &mut Trace) -> Outcome {
     let word = Value::Word(format!("account-{figure}"));
-    trace.add_step(citation.step("figure-missing").with("figure", word));
+    trace.add_step(citation.step(StepKey::FigureMissing).with("figure", word));
     let among = Id::new(figure).into_iter().collect();
     Outcome::Unresolved { question: Question { kind: QuestionKind::MissingFigure, among, choose: 1 } }
 }

@@ -7,14 +7,13 @@ use super::edition::{Provision, SingleList};
 use super::national::NationalTotals;
 use super::replay::{Answer, Replay};
 use super::{Citation, Edition, Error};
-use crate::outcome::{Determination, ListSeats, Outcome, QuestionKind, Value};
+use crate::outcome::{Determination, ListSeats, Outcome, QuestionKind, StepKey, Value};
 use crate::rules::Method;
 use crate::rules::party_list::{
     Divisors, LargestRemainders, SeatTie, apply_threshold, highest_averages, largest_remainders,
 };
 use crate::rules::plurality::plurality;
 use crate::share::{Ratio, Threshold};
-use crate::sort::CompactSort;
 
 /// The rule for distributing seats among party lists.
 pub(super) struct ListRule {
@@ -36,6 +35,14 @@ pub(super) struct ListRule {
 
 /// The number of seats of each option, in ballot order.
 type Seats = Vec<u64>;
+
+/// A tie for seats, with the step and the value that describe it.
+struct EqualClaims<'a> {
+    tie: &'a SeatTie,
+    key: StepKey,
+    name: &'a str,
+    claim: Value,
+}
 
 impl ListRule {
     /// Returns the provision that defines which lists are admitted.
@@ -67,13 +74,13 @@ impl ListRule {
     ) -> Answer<Outcome> {
         if base == 0 {
             // With a base of zero, there are no shares to compare with the threshold.
-            trace.add_step(self.admission_citation().step("nobody-took-part"));
+            trace.add_step(self.admission_citation().step(StepKey::NobodyTookPart));
             return Ok(Outcome::NotDistributed);
         }
         let admitted = self.admit(tally, base, nation, trace);
         let votes: u128 = admitted.iter().map(|&list| u128::from(tally.votes_for(list))).sum();
         if votes == 0 {
-            trace.add_step(self.admission_citation().step("no-list-admitted"));
+            trace.add_step(self.admission_citation().step(StepKey::NoListAdmitted));
             return Ok(Outcome::NotDistributed);
         }
         let seats = match (&admitted[..], self.single.value) {
@@ -101,24 +108,24 @@ impl ListRule {
             self.admission_citation().step(key).with("list", tally.id(list)).with("votes", votes)
         };
         let mut lists = tally.contenders();
-        lists.compact_sort_by_key(|list| tally.threshold_override(*list).is_some());
+        lists.sort_by_key(|list| tally.threshold_override(*list).is_some());
 
         let mut admitted = Vec::new();
         for group in lists.chunk_by(|a, b| tally.threshold_override(*a) == tally.threshold_override(*b)) {
             let Some(threshold) = tally.effective_threshold(group[0], common) else {
                 for &list in group {
-                    trace.add_step(step("list-admitted-without-bar", list, tally.votes_for(list)));
+                    trace.add_step(step(StepKey::ListAdmittedWithoutBar, list, tally.votes_for(list)));
                 }
                 admitted.extend(group);
                 continue;
             };
             let [met, missed] = match (nation, tally.threshold_override(group[0])) {
-                (Some(_), _) => ["nation-bar-met", "nation-bar-missed"],
-                (None, Some(_)) => ["own-bar-met", "own-bar-missed"],
-                (None, None) => ["list-admitted", "list-below-bar"],
+                (Some(_), _) => [StepKey::NationBarMet, StepKey::NationBarMissed],
+                (None, Some(_)) => [StepKey::OwnBarMet, StepKey::OwnBarMissed],
+                (None, None) => [StepKey::ListAdmitted, StepKey::ListBelowBar],
             };
             for (list, comparison) in apply_threshold(votes, group, base, threshold) {
-                let key = if comparison.met { met } else { missed };
+                let key = if comparison.met { met.clone() } else { missed.clone() };
                 trace.add_step(step(key, list, comparison.part).comparing(comparison.part, base, threshold));
                 admitted.extend(comparison.met.then_some(list));
             }
@@ -158,7 +165,7 @@ impl ListRule {
             .map_err(|_| tally.overflow_error())?;
         self.record_quota_steps(tally, &result, trace);
         if let &[only] = admitted {
-            let step = self.citation.step("one-list-takes-all").with("list", tally.id(only));
+            let step = self.citation.step(StepKey::OneListTakesAll).with("list", tally.id(only));
             trace.add_step(step.with("seats", self.seats.value));
         }
         let mut seats = vec![0; tally.votes().len()];
@@ -172,14 +179,20 @@ impl ListRule {
         if !tie.earlier.is_empty() {
             trace.add_step(
                 self.citation
-                    .step("remainders-equal-registration")
+                    .step(StepKey::RemaindersEqualRegistration)
                     .with("options", tally.ids(&tie.among))
                     .with("chosen", tally.ids(&tie.earlier))
                     .with("remainder", remainder.clone()),
             );
         }
         let Some(unresolved) = &tie.open else { return Ok(seats) };
-        self.break_tie(tally, unresolved, ("remainders-equal", "remainder", remainder), seats, trace, replay)
+        self.break_tie(
+            tally,
+            EqualClaims { tie: unresolved, key: StepKey::RemaindersEqual, name: "remainder", claim: remainder },
+            seats,
+            trace,
+            replay,
+        )
     }
 
     /// Records the quota, each list's integer part and remainder, and the remainders that win a seat, largest first.
@@ -188,7 +201,7 @@ impl ListRule {
         for list in &result.lists {
             trace.add_step(
                 self.citation
-                    .step("integer-seats")
+                    .step(StepKey::IntegerSeats)
                     .with("list", tally.id(list.list))
                     .with("votes", list.votes)
                     .with("seats", list.integer)
@@ -198,11 +211,11 @@ impl ListRule {
         let earlier = result.tie.as_ref().map_or(&[][..], |tie| &tie.earlier);
         let mut extra: Vec<_> =
             result.lists.iter().filter(|list| list.extra && !earlier.contains(&list.list)).collect();
-        extra.compact_sort_by_key(|list| (std::cmp::Reverse(list.remainder), list.list));
+        extra.sort_by_key(|list| (std::cmp::Reverse(list.remainder), list.list));
         for list in extra {
             trace.add_step(
                 self.citation
-                    .step("remainder-seat")
+                    .step(StepKey::RemainderSeat)
                     .with("list", tally.id(list.list))
                     .with("remainder", Value::Fraction(list.remainder, result.votes)),
             );
@@ -212,7 +225,7 @@ impl ListRule {
     fn record_quota(&self, votes: u64, trace: &mut Trace) {
         trace.add_step(
             self.citation
-                .step("quota")
+                .step(StepKey::Quota)
                 .with("votes", votes)
                 .with("seats", self.seats.value)
                 .with("quota", Value::Fraction(votes, self.seats.value)),
@@ -235,7 +248,7 @@ impl ListRule {
             let last = list.last.map_or(Value::Fraction(0, 1), |divisor| Value::Fraction(list.votes, divisor));
             trace.add_step(
                 self.citation
-                    .step("average-seats")
+                    .step(StepKey::AverageSeats)
                     .with("list", tally.id(list.list))
                     .with("votes", list.votes)
                     .with("seats", list.seats)
@@ -246,15 +259,20 @@ impl ListRule {
         let Some(tie) = &result.tie else { return Ok(seats) };
         let first = result.lists.iter().find(|list| tie.among.contains(&list.list));
         let average = first.map_or(Value::Fraction(0, 1), |list| Value::Fraction(list.votes, list.next));
-        self.break_tie(tally, tie, ("averages-equal", "average", average), seats, trace, replay)
+        self.break_tie(
+            tally,
+            EqualClaims { tie, key: StepKey::AveragesEqual, name: "average", claim: average },
+            seats,
+            trace,
+            replay,
+        )
     }
 
     /// Resolves a tie for the last seats with a recorded decision.
     fn break_tie(
         &self,
         tally: &ConstituencyCount,
-        tie: &SeatTie,
-        (key, name, claim): (&str, &str, Value),
+        EqualClaims { tie, key, name, claim }: EqualClaims,
         mut seats: Seats,
         trace: &mut Trace,
         replay: &mut Replay,
@@ -289,7 +307,7 @@ impl ListRule {
             (None, Some(tie)) => {
                 trace.add_step(
                     self.citation
-                        .step("next-list-tied")
+                        .step(StepKey::NextListTied)
                         .with("options", tally.ids(&tie.among))
                         .with("votes", tie.votes),
                 );
@@ -299,7 +317,7 @@ impl ListRule {
                     .copied()
             }
             (None, None) => {
-                trace.add_step(self.citation.step("no-next-list"));
+                trace.add_step(self.citation.step(StepKey::NoNextList));
                 None
             }
         };
@@ -320,10 +338,10 @@ impl ListRule {
     ) -> Result<Seats, Error> {
         let (votes, total) = (tally.votes_for(next), self.seats.value);
         let list_step = |key| self.single.at.step(key).with("list", tally.id(next));
-        trace.add_step(list_step("next-list-admitted").with("votes", votes));
+        trace.add_step(list_step(StepKey::NextListAdmitted).with("votes", votes));
         let mut in_quota = tally.votes_for(only);
         if self.has_runner_up_in_quota {
-            trace.add_step(list_step("next-list-in-quota"));
+            trace.add_step(list_step(StepKey::NextListInQuota));
             in_quota = in_quota.checked_add(votes).ok_or_else(|| tally.overflow_error())?;
         }
         self.record_quota(in_quota, trace);
@@ -334,7 +352,7 @@ impl ListRule {
         let divisor = u128::from(in_quota) * u128::from(factor.denominator());
         let (numerator, denominator) = lowest_terms(product, divisor).ok_or_else(|| tally.overflow_error())?;
         let seats = (numerator / denominator).max(least).min(total);
-        let key = if numerator / denominator < least { "reduced-seats-least" } else { "reduced-seats" };
+        let key = if numerator / denominator < least { StepKey::ReducedSeatsLeast } else { StepKey::ReducedSeats };
         trace.add_step(
             list_step(key)
                 .with("votes", votes)
@@ -343,7 +361,7 @@ impl ListRule {
                 .with("seats", seats),
         );
         let rest = total - seats;
-        let step = self.citation.step("rest-of-seats").with("list", tally.id(only));
+        let step = self.citation.step(StepKey::RestOfSeats).with("list", tally.id(only));
         trace.add_step(step.with("seats", rest));
         let mut allocation = vec![0; tally.votes().len()];
         allocation[only] = rest;
@@ -362,7 +380,7 @@ impl ListRule {
             if let (Some(candidates), 1..) = (candidates, vacant) {
                 trace.add_step(
                     self.citation
-                        .step("list-too-short")
+                        .step(StepKey::ListTooShort)
                         .with("list", option.clone())
                         .with("seats", seats)
                         .with("candidates", candidates)
@@ -372,7 +390,7 @@ impl ListRule {
             total_vacant = total_vacant.checked_add(vacant).ok_or_else(|| tally.overflow_error())?;
             lists.push(ListSeats { option, seats, vacant });
         }
-        let step = self.seats.at.step("seats-distributed");
+        let step = self.seats.at.step(StepKey::SeatsDistributed);
         trace.add_step(step.with("seats", self.seats.value).with("vacant", total_vacant));
         Ok(Outcome::Seats { seats: lists, vacant: total_vacant })
     }

@@ -9,7 +9,7 @@ use super::rounds::{
     Fallback, FirstRoundRule, PreviousRound, Replacement, SecondRoundRule, decide_majority_round, second_round,
 };
 use super::{Citation, Edition, Error};
-use crate::outcome::{Determination, Outcome};
+use crate::outcome::{Determination, Outcome, StepKey};
 use crate::rules::Method;
 use crate::share::Threshold;
 
@@ -100,10 +100,10 @@ pub(super) fn decide_plurality(
             && let Some(leaders) = tied_leaders(tally, citation, trace)?
         {
             if tally.contenders().len() == 2 {
-                trace.add_step(REPEAT_ELECTION_AFTER_TIE.step("repeat-election"));
+                trace.add_step(REPEAT_ELECTION_AFTER_TIE.step(StepKey::RepeatElection));
                 return Ok(Outcome::RepeatElection);
             }
-            trace.add_step(repeat_voting.step("runoff-of-tied").with("options", leaders.clone()));
+            trace.add_step(repeat_voting.step(StepKey::RunoffOfTied).with("options", leaders.clone()));
             return Ok(Outcome::Runoff { between: leaders });
         }
         elect_by_plurality(tally, 1, citation, trace, replay)

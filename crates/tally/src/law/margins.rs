@@ -18,7 +18,6 @@ use crate::comparisons::{Change, Group, fewest_in_groups};
 use crate::count::{Account, ContestSums, Count};
 use crate::election::{Constituency, Contest, ContestKind, Election, Role, Round};
 use crate::outcome::{Determination, Outcome};
-use crate::sort::CompactSort;
 use crate::text::Id;
 
 /// The maximum number of margins reported for a constituency.
@@ -80,19 +79,21 @@ pub(super) fn collect_cases<'a>(
 ) -> Vec<(Case<'a>, &'a Determination)> {
     let mut all = Vec::new();
     // A partial election has no outcomes.
-    for result in results.iter().filter(|_| election.part.is_none()) {
-        let find_inputs = |contest: &Id| {
-            let sums = sums.iter().find(|sums| sums.contest == *contest)?;
-            let result = results.iter().find(|result| result.contest == *contest)?;
-            Some((election.contest(contest)?, sums, &result.determinations[..]))
-        };
-        let Some((contest, sums, determinations)) = find_inputs(&result.contest) else { continue };
-        if contest.votes_each > 1 || contest.ranked || contest.ranked_reading().is_some() {
-            continue;
+    if election.part.is_none() {
+        for result in results {
+            let find_inputs = |contest: &Id| {
+                let sums = sums.iter().find(|sums| sums.contest == *contest)?;
+                let result = results.iter().find(|result| result.contest == *contest)?;
+                Some((election.contest(contest)?, sums, &result.determinations[..]))
+            };
+            let Some((contest, sums, determinations)) = find_inputs(&result.contest) else { continue };
+            if contest.votes_each > 1 || contest.ranked || contest.ranked_reading().is_some() {
+                continue;
+            }
+            let first_round = contest.first_round().and_then(find_inputs);
+            let case = Case { contest, sums, first_round, regions: &election.regions, decisions: &[] };
+            all.extend(determinations.iter().map(|determination| (case, determination)));
         }
-        let first_round = contest.first_round().and_then(find_inputs);
-        let case = Case { contest, sums, first_round, regions: &election.regions, decisions: &[] };
-        all.extend(determinations.iter().map(|determination| (case, determination)));
     }
     all
 }
@@ -100,13 +101,13 @@ pub(super) fn collect_cases<'a>(
 /// Returns the count of a constituency, or `None` if its outcome depends on the votes in other constituencies.
 pub(super) fn independent_count<'a>(case: &Case<'a>, constituency: &'a Constituency) -> Option<ConstituencyCount<'a>> {
     let tally = ConstituencyCount::new(case.contest, constituency, case.sums, &case.contest.lists).ok();
-    tally.filter(|_| !case.contest.has_national_threshold())
+    if case.contest.has_national_threshold() { None } else { tally }
 }
 
 fn constituency_closeness(case: &Case, determination: &Determination, edition: &Edition) -> Option<Closeness> {
     let constituency = case.contest.constituency(&determination.constituency)?;
     // The distance from a quorum depends on whether annulled voters count.
-    let has_quorum = determination.steps.iter().any(|step| step.key.starts_with("quorum-"));
+    let has_quorum = determination.steps.iter().any(|step| step.key.is_quorum());
     if case.contest.is_annulled_in(&constituency.id, case.sums)
         || (has_quorum && case.contest.excluded_stations(&constituency.id).next().is_some())
     {
@@ -149,7 +150,7 @@ fn comparison_margins(
             candidates.push((fewest.ballots, collapsed.reach(&counts).ok()?, comparison));
         }
     }
-    candidates.compact_sort_by(|(a, a_distance, _), (b, b_distance, _)| {
+    candidates.sort_by(|(a, a_distance, _), (b, b_distance, _)| {
         a.cmp(b).then_with(|| compare_distances(*a_distance, *b_distance))
     });
     let mut reported = BTreeSet::new();
@@ -273,14 +274,18 @@ impl<'a> RegionalQuestion<'a> {
         edition: &Edition,
     ) -> Option<Option<Self>> {
         let ContestKind::Referendum { amends_constitution, .. } = case.contest.kind else { return None };
-        let threshold = edition.referendum_regions().filter(|_| amends_constitution != Some(false))?;
+        if amends_constitution == Some(false) {
+            return None;
+        }
+        let threshold = edition.referendum_regions()?;
         if !matches!(determination.outcome, Outcome::Adopted | Outcome::NotAdopted) {
             return None;
         }
         let build = || {
-            let step = determination.steps.iter().find(|step| step.key.starts_with("question-"))?;
+            let step = determination.steps.iter().find(|step| step.key.is_question())?;
             let comparison = step.comparison?;
-            let group = |yes, whole| Group { yes, whole, least: comparison.bar.least(whole).filter(|_| whole > 0) };
+            let group =
+                |yes, whole| Group { yes, whole, least: if whole > 0 { comparison.bar.least(whole) } else { None } };
             let votes = referendum::region_counts(tally, case.sums, case.regions).ok()??;
             let found = case.sums.regions.get(&tally.constituency.id)?;
             let count = |region: &Id| {

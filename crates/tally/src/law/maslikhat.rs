@@ -5,7 +5,7 @@
 //! other seats are filled in single-member constituencies. One maslikhat can therefore have two contests. If a contest
 //! does not specify how its seats are filled, this is inferred from its number of seats.
 
-use super::annulment::decide_quorum;
+use super::annulment::{Quorum, decide_quorum};
 use super::base::{decide_with_edition_base, determine, missing_figure_determination, record_base, resolve_base};
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::edition::{MaslikhatLists, MaslikhatSeats, Provision};
@@ -18,7 +18,7 @@ use super::rounds::{
 };
 use super::{Citation, Edition, Error};
 use crate::election::{Contest, ContestKind, FilledBy, Level};
-use crate::outcome::{Determination, Outcome, Step};
+use crate::outcome::{Determination, Outcome, Step, StepKey};
 use crate::rules::majority::{Majority, majority};
 use crate::rules::plurality::plurality;
 use crate::rules::{Base, Method};
@@ -50,7 +50,7 @@ pub(super) fn list_rules<'a>(contest: &Contest, edition: &'a Edition) -> Option<
         MaslikhatSeats::ListsInRegions => !in_district,
         _ => false,
     };
-    edition.maslikhat_lists().filter(|_| allows_lists && uses_lists(contest))
+    if allows_lists && uses_lists(contest) { edition.maslikhat_lists() } else { None }
 }
 
 /// Returns `true` if the options of `contest` are party lists under `edition`.
@@ -75,7 +75,7 @@ pub(super) fn decide_first_round(
         (_, Some(lists)) => {
             let mut determination = decide_lists(tally, lists, edition, replay)?;
             if rule.value == MaslikhatSeats::ListsInRegions && level.is_none() {
-                determination.flags.push(rule.at.step("region-supposed"));
+                determination.flags.push(rule.at.step(StepKey::RegionSupposed));
             }
             Ok(determination)
         }
@@ -87,7 +87,7 @@ pub(super) fn decide_first_round(
         }
         _ => determine(tally, |trace| {
             if rule.value == MaslikhatSeats::Lists {
-                trace.add_flag(rule.at.step("filled-as-before"));
+                trace.add_flag(rule.at.step(StepKey::FilledAsBefore));
             }
             decide_constituency(tally, edition, trace, replay)
         }),
@@ -107,7 +107,12 @@ fn decide_by_majority(
     decide_with_edition_base(tally, edition, citation, replay, |base, trace, replay| {
         if edition.runoff_least(&tally.contest.kind).is_some() {
             let entitled = eligible_voters(tally, None, citation, trace)?;
-            decide_quorum(tally, (base, entitled), Threshold::MAJORITY, citation, trace, replay)?;
+            decide_quorum(
+                tally,
+                Quorum { took_part: base, entitled, threshold: Threshold::MAJORITY, citation },
+                trace,
+                replay,
+            )?;
         }
         first_round(tally, base, &rule, trace, replay)
     })
@@ -148,7 +153,7 @@ fn decide_constituency(
     let tie = plurality(tally.votes(), &contenders, seats).tie;
     match tie.filter(|tie| repeat_voting.value && seats == 1 && contenders.len() > 2 && tie.votes > 0) {
         Some(tie) => {
-            trace.add_step(tie_step(tally, &tie, citation, "equal-votes-for-seats"));
+            trace.add_step(tie_step(tally, &tie, citation, StepKey::EqualVotesForSeats));
             call_runoff(tally, &contenders, &repeat_voting.at, trace, replay)
         }
         None => elect_by_plurality(tally, seats, citation, trace, replay),
@@ -196,7 +201,7 @@ fn decide_with_unknown_rule(
         )
     });
     if !has_majority {
-        trace.add_step(rule.step("rule-not-at-hand"));
+        trace.add_step(rule.step(StepKey::RuleNotAtHand));
         if replay.choose_reading(tally, trace, rule, &["most-votes", "more-than-half"])? == "most-votes" {
             return elect_by_plurality(tally, tally.constituency.seats.unwrap_or(1), rule, trace, replay);
         }
@@ -211,6 +216,6 @@ pub(super) fn flag_without_lists(contests: &[Contest], edition: &Edition, index:
     let rule = edition.maslikhat_seats();
     let is_region = matches!(contests[index].kind, ContestKind::Maslikhat { level: Some(Level::Region), by } if by != Some(FilledBy::ByElection));
     if is_region && rule.value == MaslikhatSeats::ListsInRegions && !contests.iter().any(uses_lists) {
-        flags.push(rule.at.step("lists-not-in-election"));
+        flags.push(rule.at.step(StepKey::ListsNotInElection));
     }
 }

@@ -6,7 +6,7 @@ use super::replay::{Replay, Stop};
 use super::{Citation, Error};
 use crate::count::{Account, ContestSums, Rankings};
 use crate::election::{Election, Role};
-use crate::outcome::{Determination, Outcome, Question, RankedRound, RecordedDecision, Step};
+use crate::outcome::{Determination, Outcome, Question, RankedRound, RecordedDecision, Step, StepKey};
 use crate::rules::ListSettings;
 use crate::rules::ranked::{self, Counted, Method, Path, Round, Tie, Ties};
 use crate::text::Id;
@@ -113,29 +113,30 @@ fn record_steps(
 ) -> Result<Outcome, Error> {
     let step = |key| Citation::custom().step(key);
     let (valid, seats) = (tally.votes_cast()?, method.seats());
-    let Some(first) = counted.rounds.first().filter(|_| valid > 0) else {
-        trace.add_step(step("nobody-took-part"));
+    let (Some(first), 1..) = (counted.rounds.first(), valid) else {
+        trace.add_step(step(StepKey::NobodyTookPart));
         return Ok(Outcome::NotElected);
     };
     trace.add_step(match method {
-        Method::InstantRunoff { .. } => step("ranked-majority").with("ballots", valid),
-        Method::Stv { .. } => {
-            step("ranked-quota").with("ballots", valid).with("seats", seats).with("quota", first.quota / method.one())
-        }
+        Method::InstantRunoff { .. } => step(StepKey::RankedMajority).with("ballots", valid),
+        Method::Stv { .. } => step(StepKey::RankedQuota)
+            .with("ballots", valid)
+            .with("seats", seats)
+            .with("quota", first.quota / method.one()),
     });
     for votes in tally.with_role(Role::WriteIn).map(|index| tally.votes_for(index)) {
         if votes > 0 && (tally.votes().iter().filter(|other| **other > votes).count() as u64) < seats {
-            trace.add_flag(step("write-ins-led").with("votes", votes));
+            trace.add_flag(step(StepKey::WriteInsLed).with("votes", votes));
         }
     }
     let mut lots = lots.into_iter();
     for Tie { round, kind, equal, among, chosen } in &counted.ties {
         if among.len() < equal.len() {
-            let narrowed = step("ranked-earlier-rounds").with("round", *round).with("options", tally.ids(equal));
+            let narrowed = step(StepKey::RankedEarlierRounds).with("round", *round).with("options", tally.ids(equal));
             trace.add_step(narrowed.with("left", tally.ids(among)));
         }
         if among.len() > 1 {
-            trace.add_step(step("ranked-tie").with("round", *round).with("options", tally.ids(among)));
+            trace.add_step(step(StepKey::RankedTie).with("round", *round).with("options", tally.ids(among)));
             trace.steps.extend(lots.next());
         }
         if chosen.is_none() {
@@ -144,12 +145,12 @@ fn record_steps(
     }
     for (number, round) in (1_u64..).zip(&counted.rounds) {
         for &index in &round.elected {
-            trace.add_step(step("ranked-elected").with("option", tally.id(index)).with("round", number));
+            trace.add_step(step(StepKey::RankedElected).with("option", tally.id(index)).with("round", number));
         }
     }
     let elected = counted.elected.len() as u64;
     if elected < seats {
-        trace.add_flag(step("seats-left-empty").with("seats", seats).with("elected", elected));
+        trace.add_flag(step(StepKey::SeatsLeftEmpty).with("seats", seats).with("elected", elected));
     }
     Ok(if elected == 0 { Outcome::NotElected } else { Outcome::Elected { elected: tally.ids(&counted.elected) } })
 }

@@ -1,6 +1,6 @@
 //! The recall of a deputy for a constituency.
 
-use super::annulment::decide_quorum;
+use super::annulment::{Quorum, decide_quorum};
 use super::base::decide_with_edition_base;
 use super::constituency_count::ConstituencyCount;
 use super::electorate::eligible_voters;
@@ -21,7 +21,12 @@ pub(super) fn decide(
 ) -> Result<Determination, Error> {
     decide_with_edition_base(tally, edition, &RECALL, replay, |took_part, trace, replay| {
         let entitled = eligible_voters(tally, None, &RECALL, trace)?;
-        decide_quorum(tally, (took_part, entitled), Threshold::NotLessThan(Ratio::ONE_THIRD), &RECALL, trace, replay)?;
+        decide_quorum(
+            tally,
+            Quorum { took_part, entitled, threshold: Threshold::NotLessThan(Ratio::ONE_THIRD), citation: &RECALL },
+            trace,
+            replay,
+        )?;
         let is_recalled = check_adoption(tally, took_part, Threshold::MAJORITY, &RECALL, trace);
         Ok(if is_recalled { Outcome::Adopted } else { Outcome::NotAdopted })
     })

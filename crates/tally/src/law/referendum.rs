@@ -2,7 +2,7 @@
 
 use std::borrow::Cow;
 
-use super::annulment::decide_quorum;
+use super::annulment::{Quorum, decide_quorum};
 use super::base::{ballots_in_boxes, decide_with_base};
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::electorate::{eligible_voters, missing_figure_outcome};
@@ -10,7 +10,7 @@ use super::replay::{Answer, Replay};
 use super::{Citation, Edition, Error};
 use crate::count::{ContestSums, Count};
 use crate::election::{AnnouncedRegions, Region, Role};
-use crate::outcome::{Determination, Outcome, Value};
+use crate::outcome::{Determination, Outcome, StepKey, Value};
 use crate::rules::Base;
 use crate::rules::quorum::quorum;
 use crate::share::Threshold;
@@ -43,7 +43,7 @@ pub(super) fn decide(
     let citation = &edition.referendum_rule().at;
     decide_with_base(tally, Base::Ballots, &RESULT, replay, |took_part, trace, replay| {
         let entitled = eligible_voters(tally, None, citation, trace)?;
-        decide_quorum(tally, (took_part, entitled), Threshold::MAJORITY, citation, trace, replay)?;
+        decide_quorum(tally, Quorum { took_part, entitled, threshold: Threshold::MAJORITY, citation }, trace, replay)?;
         if !check_adoption(tally, took_part, Threshold::MAJORITY, citation, trace) {
             return Ok(Outcome::NotAdopted);
         }
@@ -65,7 +65,7 @@ pub(super) fn check_quorum(
     trace: &mut Trace,
 ) -> Answer<()> {
     let met = quorum(took_part, entitled, threshold).met;
-    let key = if met { "quorum-reached" } else { "quorum-missed" };
+    let key = if met { StepKey::QuorumReached } else { StepKey::QuorumMissed };
     let step = citation.step(key).with("took_part", took_part).with("entitled", entitled);
     trace.add_step(step.comparing(took_part, entitled, threshold));
     if met { Ok(()) } else { Err(Outcome::NotValid.into()) }
@@ -81,7 +81,7 @@ pub(super) fn check_adoption(
 ) -> bool {
     let yes = tally.votes_with_role(Role::Yes);
     let met = threshold.is_met(yes, base);
-    let key = if met { "question-adopted" } else { "question-not-adopted" };
+    let key = if met { StepKey::QuestionAdopted } else { StepKey::QuestionNotAdopted };
     trace.add_step(citation.step(key).with("yes", yes).with("base", base).comparing(yes, base, threshold));
     met
 }
@@ -105,7 +105,7 @@ fn decide_by_regions(
         amends
     } else {
         // The outcome depends on whether the question amends the Constitution, which the files do not specify.
-        trace.add_step(RESULT.step("regions-decide-amendment"));
+        trace.add_step(RESULT.step(StepKey::RegionsDecideAmendment));
         replay.choose_reading(tally, trace, &RESULT, &["constitutional-amendment", "other-question"])?
             == "constitutional-amendment"
     };
@@ -120,11 +120,12 @@ fn decide_by_regions(
 /// announcement.
 fn check_announced_regions(announced: &AnnouncedRegions, threshold: Threshold, trace: &mut Trace) -> bool {
     let AnnouncedRegions { with_majority, of, source } = announced;
-    let key = if threshold.is_met(*with_majority, *of) { "regions-announced" } else { "regions-announced-missed" };
+    let key =
+        if threshold.is_met(*with_majority, *of) { StepKey::RegionsAnnounced } else { StepKey::RegionsAnnouncedMissed };
     let source = Value::Text(source.get(Language::English).to_owned());
     let step = RESULT.step(key).with("regions", *with_majority).with("of", *of).with("source", source.clone());
     trace.add_step(step.comparing(*with_majority, *of, threshold));
-    trace.add_flag(RESULT.step("regions-not-counted").with("source", source));
+    trace.add_flag(RESULT.step(StepKey::RegionsNotCounted).with("source", source));
     threshold.is_met(*with_majority, *of)
 }
 
@@ -133,14 +134,14 @@ fn check_counted_regions(counts: &[RegionVote], threshold: Threshold, trace: &mu
     let (mut with_majority, mut total) = (0_u64, 0_u64);
     for &RegionVote { region, yes, base } in counts {
         let met = Threshold::MAJORITY.is_met(yes, base);
-        let key = if met { "region-majority" } else { "region-no-majority" };
+        let key = if met { StepKey::RegionMajority } else { StepKey::RegionNoMajority };
         let step = RESULT.step(key).with("region", Value::Text(region.to_string()));
         trace.add_step(step.with("yes", yes).with("base", base).comparing(yes, base, Threshold::MAJORITY));
         with_majority += u64::from(met);
         total += 1;
     }
     let met = threshold.is_met(with_majority, total);
-    let key = if met { "regions-reached" } else { "regions-missed" };
+    let key = if met { StepKey::RegionsReached } else { StepKey::RegionsMissed };
     let step = RESULT.step(key).with("regions", with_majority).with("of", total);
     trace.add_step(step.comparing(with_majority, total, threshold));
     met

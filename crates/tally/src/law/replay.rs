@@ -3,7 +3,7 @@
 
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::{Citation, Error};
-use crate::outcome::{DecisionKind, Outcome, Question, QuestionKind, RecordedDecision, Step, Value};
+use crate::outcome::{DecisionKind, Outcome, Question, QuestionKind, RecordedDecision, Step, StepKey, Value};
 use crate::text::Id;
 
 /// The result of a part of a rule, unless that part ends the decision.
@@ -83,8 +83,8 @@ impl<'a> Replay<'a> {
         let decision = self.take_decision(tally, &question)?;
         let chosen: Vec<Id> = question.among.into_iter().filter(|id| decision.chosen.contains(id)).collect();
         let key = match decision.by {
-            DecisionKind::Lot => "decided-by-lot",
-            DecisionKind::Ruling => "decided-by-ruling",
+            DecisionKind::Lot => StepKey::DecidedByLot,
+            DecisionKind::Ruling => StepKey::DecidedByRuling,
         };
         trace.add_step(decision_step(citation, key, decision).with("chosen", chosen.clone()));
         Ok(chosen)
@@ -103,7 +103,7 @@ impl<'a> Replay<'a> {
         let decision = self.take_decision(tally, &question)?;
         let reading = decision.chosen.iter().map(Id::as_str).collect::<String>();
         let word = Value::Word(format!("reading-{reading}"));
-        trace.add_step(decision_step(citation, "reading-chosen", decision).with("reading", word));
+        trace.add_step(decision_step(citation, StepKey::ReadingChosen, decision).with("reading", word));
         Ok(reading)
     }
 
@@ -144,7 +144,7 @@ impl<'a> Replay<'a> {
 }
 
 /// Creates the step that applies `decision`, with its date if it has one.
-fn decision_step(citation: &Citation, key: &str, decision: &RecordedDecision) -> Step {
+fn decision_step(citation: &Citation, key: StepKey, decision: &RecordedDecision) -> Step {
     let step = citation.step(key);
     match decision.date {
         Some(date) => step.with("date", date),

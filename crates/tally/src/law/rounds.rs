@@ -3,22 +3,20 @@
 
 use std::cmp::Reverse;
 
-use super::DropOut;
-use super::annulment::decide_quorum;
+use super::annulment::{Quorum, decide_quorum};
 use super::base::{base_citation, decide_with_edition_base, determine, record_base};
 use super::constituency_count::{ConstituencyCount, Trace};
 use super::edition::{Provision, SecondRoundTie};
 use super::electorate::eligible_voters;
 use super::plurality::tie_step;
 use super::replay::{Answer, Replay};
-use super::{Citation, Edition, Error};
+use super::{Citation, DropOut, Edition, Error};
 use crate::election::Role;
-use crate::outcome::{Determination, Outcome, Question, QuestionKind};
+use crate::outcome::{Determination, Outcome, Question, QuestionKind, StepKey};
 use crate::rules::Base;
 use crate::rules::majority::{Majority, Pair, majority, runoff_pair};
 use crate::rules::plurality::plurality;
 use crate::share::Threshold;
-use crate::sort::CompactSort;
 use crate::text::Id;
 
 /// The rule for a first round.
@@ -82,13 +80,13 @@ pub(super) fn first_round(
 ) -> Answer<Outcome> {
     let contenders = tally.contenders();
     if base == 0 {
-        trace.add_step(rule.citation.step("nobody-took-part"));
+        trace.add_step(rule.citation.step(StepKey::NobodyTookPart));
         return Ok(Outcome::NotElected);
     }
     if let [only] = contenders[..] {
         let flag = match &rule.postponement {
-            Some(citation) => citation.step("one-candidate-against-law-on-elections"),
-            None => rule.citation.step("one-candidate"),
+            Some(citation) => citation.step(StepKey::OneCandidateAgainstLawOnElections),
+            None => rule.citation.step(StepKey::OneCandidate),
         };
         trace.add_flag(flag.with("option", tally.id(only)));
     }
@@ -103,19 +101,19 @@ pub(super) fn first_round(
     match majority(tally.votes(), &contenders, base, rule.threshold) {
         Majority::NoContender => Ok(Outcome::NotElected),
         Majority::Elected { winner, .. } => {
-            trace.add_step(share_step("majority-reached", winner));
+            trace.add_step(share_step(StepKey::MajorityReached, winner));
             flag_against_all(tally, winner, &rule.citation, trace);
             Ok(Outcome::Elected { elected: vec![tally.id(winner)] })
         }
         Majority::Tied { tie, .. } => {
             for &option in &tie.among {
-                trace.add_step(share_step("majority-reached", option));
+                trace.add_step(share_step(StepKey::MajorityReached, option));
             }
-            trace.add_step(tie_step(tally, &tie, &rule.citation, "equal-votes-for-seats"));
+            trace.add_step(tie_step(tally, &tie, &rule.citation, StepKey::EqualVotesForSeats));
             choose_winner(tally, &tie.among, &rule.citation, trace, replay)
         }
         Majority::Missed { leader, .. } => {
-            trace.add_step(share_step("majority-missed", leader));
+            trace.add_step(share_step(StepKey::MajorityMissed, leader));
             flag_against_all(tally, leader, &rule.citation, trace);
             decide_without_majority(tally, &contenders, rule, trace, replay)
         }
@@ -132,18 +130,18 @@ fn decide_without_majority(
 ) -> Answer<Outcome> {
     match &rule.fallback {
         Fallback::NoRunoff => {
-            trace.add_step(rule.citation.step("no-second-round"));
+            trace.add_step(rule.citation.step(StepKey::NoSecondRound));
             return Ok(Outcome::NotElected);
         }
         Fallback::RunoffUnlessTwo(citation) if contenders.len() == 2 => {
-            trace.add_step(citation.step("repeat-election"));
+            trace.add_step(citation.step(StepKey::RepeatElection));
             return Ok(Outcome::RepeatElection);
         }
         Fallback::RunoffWithConflict(citation) if contenders.len() == 2 => {
-            trace.add_flag(citation.step("two-candidates-conflict"));
+            trace.add_flag(citation.step(StepKey::TwoCandidatesConflict));
         }
         Fallback::RunoffOpenWithTwo(citation) if contenders.len() == 2 => {
-            trace.add_step(citation.step("two-candidates-open"));
+            trace.add_step(citation.step(StepKey::TwoCandidatesOpen));
             if replay.choose_reading(tally, trace, citation, &["runoff", "repeat-election"])? == "repeat-election" {
                 return Ok(Outcome::RepeatElection);
             }
@@ -164,11 +162,11 @@ pub(super) fn call_runoff(
     let pair = match runoff_pair(tally.votes(), contenders) {
         Pair::Found(pair) => pair.to_vec(),
         Pair::TooFew(_) => {
-            trace.add_step(citation.step("no-pair"));
+            trace.add_step(citation.step(StepKey::NoPair));
             return Ok(Outcome::NotElected);
         }
         Pair::Tied { certain, tie } => {
-            trace.add_step(tie_step(tally, &tie, citation, "runoff-pair-tied"));
+            trace.add_step(tie_step(tally, &tie, citation, StepKey::RunoffPairTied));
             let chosen = replay.choose(tally, trace, citation, QuestionKind::RunoffPair, (&tie.among, tie.choose))?;
             certain.into_iter().chain(chosen).collect()
         }
@@ -176,7 +174,7 @@ pub(super) fn call_runoff(
     let [first, second] = pair[..] else { return Ok(Outcome::NotElected) };
     trace.add_step(
         citation
-            .step("runoff-pair")
+            .step(StepKey::RunoffPair)
             .with("first", tally.id(first))
             .with("first_votes", tally.votes_for(first))
             .with("second", tally.id(second))
@@ -289,26 +287,32 @@ pub(super) fn second_round(
     rule: &SecondRoundRule,
     replay: &mut Replay,
 ) -> Result<Determination, Error> {
-    determine(tally, |trace| decide_runoff(tally, previous, rule, None, trace, replay))
+    determine(tally, |trace| decide_runoff(tally, previous, RunoffTerms { rule, took_part: None }, trace, replay))
+}
+
+/// The rule of a second round, and its turnout if the caller has determined it.
+#[derive(Clone, Copy)]
+pub(super) struct RunoffTerms<'a> {
+    pub rule: &'a SecondRoundRule,
+    pub took_part: Option<u64>,
 }
 
 /// Decides a second round that is known to be valid. `took_part` is the turnout, if already determined.
 pub(super) fn decide_runoff(
     tally: &ConstituencyCount,
     previous: Option<&PreviousRound>,
-    rule: &SecondRoundRule,
-    took_part: Option<u64>,
+    RunoffTerms { rule, took_part }: RunoffTerms,
     trace: &mut Trace,
     replay: &mut Replay,
 ) -> Answer<Outcome> {
     let Some(previous) = previous else {
-        let took_part = check_runoff_quorum(tally, None, rule, took_part, trace, replay)?;
+        let took_part = check_runoff_quorum(tally, None, RunoffTerms { rule, took_part }, trace, replay)?;
         return decide_among(tally, (&tally.contenders(), took_part), rule, trace, replay);
     };
     let between = match &previous.determination.outcome {
         Outcome::Runoff { between } => between,
         Outcome::Unresolved { question } => {
-            trace.add_step(rule.citation.step("second-round-waits"));
+            trace.add_step(rule.citation.step(StepKey::SecondRoundWaits));
             return Ok(Outcome::Unresolved { question: question.clone() });
         }
         _ => {
@@ -316,21 +320,21 @@ pub(super) fn decide_runoff(
             return Err(Error::SecondRoundNotCalled { contest, constituency }.into());
         }
     };
-    let pair = pair_after_drop_outs(tally, previous, between, rule, trace, replay)?;
+    let pair = pair_after_drop_outs(tally, FirstPair { previous, between }, rule, trace, replay)?;
     if let (Replacement::NotReplaced(at), [only]) = (&rule.replacement, &pair[..]) {
-        trace.add_step(at.step("elected-without-vote").with("option", only.clone()));
+        trace.add_step(at.step(StepKey::ElectedWithoutVote).with("option", only.clone()));
         return Ok(Outcome::Elected { elected: vec![only.clone()] });
     }
     validate_pair(tally, &pair)?;
     let indices: Vec<usize> = pair.iter().filter_map(|id| tally.index_of(id)).collect();
-    let took_part = check_runoff_quorum(tally, Some(&previous.tally), rule, took_part, trace, replay)?;
+    let took_part = check_runoff_quorum(tally, Some(&previous.tally), RunoffTerms { rule, took_part }, trace, replay)?;
     if indices.len() < 2 {
         if let Replacement::Alone(at, base) | Replacement::Unknown(at, base) = &rule.replacement {
             let took_part = took_part.map_or_else(|| record_base(tally, base.value, &base.at, trace), Ok)?;
             return first_round(tally, took_part, &FirstRoundRule::majority(at), trace, replay);
         }
         // No candidate is left to complete the pair, and the law does not specify what follows.
-        trace.add_step(rule.replacement.citation().step("pair-incomplete").with("options", pair));
+        trace.add_step(rule.replacement.citation().step(StepKey::PairIncomplete).with("options", pair));
         return choose_winner(tally, &indices, rule.replacement.citation(), trace, replay);
     }
     decide_among(tally, (&indices, took_part), rule, trace, replay)
@@ -340,15 +344,14 @@ pub(super) fn decide_runoff(
 fn check_runoff_quorum(
     tally: &ConstituencyCount,
     first: Option<&ConstituencyCount>,
-    rule: &SecondRoundRule,
-    took_part: Option<u64>,
+    RunoffTerms { rule, took_part }: RunoffTerms,
     trace: &mut Trace,
     replay: &mut Replay,
 ) -> Answer<Option<u64>> {
     let Some(RunoffConditions { quorum: Some(citation), base, .. }) = &rule.conditions else { return Ok(took_part) };
     let took_part = record_base(tally, base.value, &base.at, trace)?;
     let entitled = eligible_voters(tally, first, citation, trace)?;
-    decide_quorum(tally, (took_part, entitled), Threshold::MAJORITY, citation, trace, replay)?;
+    decide_quorum(tally, Quorum { took_part, entitled, threshold: Threshold::MAJORITY, citation }, trace, replay)?;
     Ok(Some(took_part))
 }
 
@@ -374,16 +377,16 @@ fn decide_among(
 ) -> Answer<Outcome> {
     trace.add_step(match *candidates {
         [first, second] => {
-            rule.citation.step("second-round-pair").with("first", tally.id(first)).with("second", tally.id(second))
+            rule.citation.step(StepKey::SecondRoundPair).with("first", tally.id(first)).with("second", tally.id(second))
         }
-        _ => rule.citation.step("second-round-candidates").with("options", tally.ids(candidates)),
+        _ => rule.citation.step(StepKey::SecondRoundCandidates).with("options", tally.ids(candidates)),
     });
     let mut ranked = candidates.to_vec();
-    ranked.compact_sort_by_key(|&option| Reverse(tally.votes_for(option)));
+    ranked.sort_by_key(|&option| Reverse(tally.votes_for(option)));
     let [winner, other, ..] = ranked[..] else { return Ok(Outcome::NotElected) };
     if let (Some(RunoffConditions { least, .. }), Some(took_part)) = (&rule.conditions, took_part) {
         let (votes, is_met) = (tally.votes_for(winner), least.value.is_met(tally.votes_for(winner), took_part));
-        let step = least.at.step(if is_met { "runoff-share-reached" } else { "runoff-share-missed" });
+        let step = least.at.step(if is_met { StepKey::RunoffShareReached } else { StepKey::RunoffShareMissed });
         trace.add_step(step.with("option", tally.id(winner)).with("votes", votes).comparing(
             votes,
             took_part,
@@ -397,21 +400,23 @@ fn decide_among(
         ranked.retain(|&option| tally.votes_for(option) == tally.votes_for(winner));
         trace.add_step(
             rule.citation
-                .step("second-round-tied")
+                .step(StepKey::SecondRoundTied)
                 .with("options", tally.ids(&ranked))
                 .with("votes", tally.votes_for(winner)),
         );
         // The law orders a repeat election only if the ballot paper had two candidates.
-        if let Some(repeat_election) = rule.repeat_election.as_ref().filter(|_| candidates.len() == 2) {
-            trace.add_step(repeat_election.step("repeat-election"));
+        if let Some(repeat_election) = rule.repeat_election.as_ref()
+            && candidates.len() == 2
+        {
+            trace.add_step(repeat_election.step(StepKey::RepeatElection));
             return Ok(Outcome::RepeatElection);
         }
-        trace.add_step(rule.citation.step("law-silent"));
+        trace.add_step(rule.citation.step(StepKey::LawSilent));
         return choose_winner(tally, &ranked, &rule.citation, trace, replay);
     }
     trace.add_step(
         rule.citation
-            .step("second-round-elected")
+            .step(StepKey::SecondRoundElected)
             .with("option", tally.id(winner))
             .with("votes", tally.votes_for(winner))
             .with("other", tally.id(other))
@@ -421,11 +426,17 @@ fn decide_among(
     Ok(Outcome::Elected { elected: vec![tally.id(winner)] })
 }
 
+/// The first round, with the candidates that it sent to the second.
+#[derive(Clone, Copy)]
+struct FirstPair<'a> {
+    previous: &'a PreviousRound<'a>,
+    between: &'a [Id],
+}
+
 /// Returns the runoff pair, replacing each candidate who dropped out with the next by first-round votes.
 fn pair_after_drop_outs(
     tally: &ConstituencyCount,
-    previous: &PreviousRound,
-    between: &[Id],
+    FirstPair { previous, between }: FirstPair,
     rule: &SecondRoundRule,
     trace: &mut Trace,
     replay: &mut Replay,
@@ -441,7 +452,7 @@ fn pair_after_drop_outs(
             }
             .into());
         }
-        trace.add_step(rule.replacement.citation().step("dropped-out").with("option", (*option).clone()));
+        trace.add_step(rule.replacement.citation().step(StepKey::DroppedOut).with("option", (*option).clone()));
     }
     let is_out = |id: &Id| previous.dropped_out.contains(&id);
     let mut pair: Vec<Id> = between.iter().filter(|id| !is_out(id)).cloned().collect();
@@ -454,7 +465,7 @@ fn pair_after_drop_outs(
     match &rule.replacement {
         Replacement::NotReplaced(_) | Replacement::Alone(..) | Replacement::Open(_) => return Ok(pair),
         Replacement::Unknown(..) if vacancies > 0 && !reserves.is_empty() => {
-            trace.add_step(at.step("replacement-not-at-hand").with("options", first_count.ids(&reserves)));
+            trace.add_step(at.step(StepKey::ReplacementNotAtHand).with("options", first_count.ids(&reserves)));
             if replay.choose_reading(tally, trace, at, &["next-by-votes", "nobody-replaces"])? == "nobody-replaces" {
                 return Ok(pair);
             }
@@ -464,7 +475,7 @@ fn pair_after_drop_outs(
     let next = plurality(first_count.votes(), &reserves, vacancies);
     pair.extend(first_count.ids(&next.elected));
     let Some(tie) = next.tie else { return Ok(pair) };
-    trace.add_step(tie_step(first_count, &tie, at, "runoff-pair-tied"));
+    trace.add_step(tie_step(first_count, &tie, at, StepKey::RunoffPairTied));
     let question =
         Question { kind: QuestionKind::RunoffPair, among: first_count.ids(&tie.among), choose: tie.choose as u64 };
     pair.extend(replay.choose_by_id(tally, trace, at, question)?);
@@ -502,7 +513,7 @@ pub(super) fn flag_against_all(tally: &ConstituencyCount, leader: usize, citatio
     if against_all > tally.votes_for(leader) {
         trace.add_flag(
             citation
-                .step("against-all-leads")
+                .step(StepKey::AgainstAllLeads)
                 .with("votes", against_all)
                 .with("option", tally.id(leader))
                 .with("option_votes", tally.votes_for(leader)),

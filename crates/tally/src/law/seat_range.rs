@@ -13,7 +13,6 @@ use super::constituency_count::ConstituencyCount;
 use crate::rules::Method;
 use crate::rules::party_list::{Divisors, largest_remainders};
 use crate::share::Threshold;
-use crate::sort::CompactSort;
 
 /// An inclusive range of seats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -48,7 +47,7 @@ impl AdmittedSet {
         let quota_seats = largest_remainders(tally.votes(), &lists, rule.seats, &order).ok().map(|result| {
             result.lists.iter().map(|entry| (entry.list, entry.seats())).filter(|(_, seats)| *seats > 0).collect()
         });
-        lists.compact_sort_by_key(|list| Reverse(tally.votes_for(*list)));
+        lists.sort_by_key(|list| Reverse(tally.votes_for(*list)));
         Self { votes: lists.iter().map(|list| i128::from(tally.votes_for(*list))).sum(), lists, quota_seats }
     }
 }

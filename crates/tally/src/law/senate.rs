@@ -13,11 +13,11 @@ use super::edition::{LaidDownIn, SenateQuorum};
 use super::electorate::{eligible_voters, missing_figure_outcome};
 use super::replay::{Answer, Replay, Stop};
 use super::rounds::{
-    Fallback, FirstRoundRule, PreviousRound, SecondRoundRule, decide_runoff, first_round, second_round,
+    Fallback, FirstRoundRule, PreviousRound, RunoffTerms, SecondRoundRule, decide_runoff, first_round, second_round,
 };
 use super::{Citation, Edition, Error};
 use crate::count::Account;
-use crate::outcome::{Determination, Outcome};
+use crate::outcome::{Determination, Outcome, StepKey};
 use crate::rules::Base;
 use crate::rules::quorum::quorum;
 use crate::share::Threshold;
@@ -54,7 +54,7 @@ pub(super) fn decide_first_round(
     let postponement = edition.postpones_sole_candidate(&tally.contest.kind).then_some(POSTPONEMENT);
     let rule = FirstRoundRule { threshold: Threshold::MAJORITY, citation: majority.at.clone(), fallback, postponement };
     decide_with_edition_base(tally, edition, &majority.at, replay, |base, trace, replay| {
-        check_quorum(tally, None, base, edition, trace, replay)?;
+        check_quorum(Rounds { tally, first: None }, base, edition, trace, replay)?;
         first_round(tally, base, &rule, trace, replay)
     })
 }
@@ -76,9 +76,9 @@ pub(super) fn decide_second_round(
         return second_round(tally, previous, &rule, replay);
     }
     decide_with_edition_base(tally, edition, &majority.at, replay, |base, trace, replay| {
-        trace.add_flag(edition.senate_quorum().at.step("second-quorum-reading"));
-        check_quorum(tally, previous.map(|previous| &previous.tally), base, edition, trace, replay)?;
-        decide_runoff(tally, previous, &rule, Some(base), trace, replay)
+        trace.add_flag(edition.senate_quorum().at.step(StepKey::SecondQuorumReading));
+        check_quorum(Rounds { tally, first: previous.map(|previous| &previous.tally) }, base, edition, trace, replay)?;
+        decide_runoff(tally, previous, RunoffTerms { rule: &rule, took_part: Some(base) }, trace, replay)
     })
 }
 
@@ -91,10 +91,16 @@ struct Turnout {
     without_invalid: u64,
 }
 
+/// The count of a round, and of the first round if this is the second.
+#[derive(Clone, Copy)]
+struct Rounds<'a> {
+    tally: &'a ConstituencyCount<'a>,
+    first: Option<&'a ConstituencyCount<'a>>,
+}
+
 /// Checks the quorum. Stops the decision unless it is reached.
 fn check_quorum(
-    tally: &ConstituencyCount,
-    first: Option<&ConstituencyCount>,
+    Rounds { tally, first }: Rounds,
     base: u64,
     edition: &Edition,
     trace: &mut Trace,
@@ -107,11 +113,13 @@ fn check_quorum(
     let present = tally.count.account(Account::Present);
     let electors = eligible_voters(tally, first, &edition.senate_quorum().at, trace)?;
     let checked = match edition.senate_quorum().value {
-        SenateQuorum::OfElectors => check_electors_quorum(tally, &turnout, (present, electors), edition, trace, replay),
+        SenateQuorum::OfElectors => {
+            check_electors_quorum(tally, Attendance { turnout: &turnout, present, electors }, edition, trace, replay)
+        }
         SenateQuorum::OfPresent => check_present_quorum(tally, &turnout, (present, electors), trace, replay),
     };
     if matches!(checked, Err(Stop::Outcome(Outcome::NotValid))) && edition.knows_law_on_elections() {
-        trace.add_step(REPEAT_ELECTION.step("repeated-within-two-months"));
+        trace.add_step(REPEAT_ELECTION.step(StepKey::RepeatedWithinTwoMonths));
     }
     checked
 }
@@ -119,8 +127,7 @@ fn check_quorum(
 /// Checks the quorum of Art. 51(5) of the Constitution, then that of Art. 77 of the law.
 fn check_electors_quorum(
     tally: &ConstituencyCount,
-    turnout: &Turnout,
-    (present, electors): (Option<u64>, u64),
+    Attendance { turnout, present, electors }: Attendance,
     edition: &Edition,
     trace: &mut Trace,
     replay: &mut Replay,
@@ -136,10 +143,10 @@ fn check_electors_quorum(
         return Ok(());
     }
     let Some(present) = present else {
-        trace.add_flag(SITTING.step("sitting-not-checked"));
+        trace.add_flag(SITTING.step(StepKey::SittingNotChecked));
         return Ok(());
     };
-    check_sitting(tally, &turnout, present, electors, trace, replay)
+    check_sitting(tally, &turnout, Sitting { present, electors }, trace, replay)
 }
 
 /// Checks only the quorum of Art. 77 of the law.
@@ -151,32 +158,38 @@ fn check_present_quorum(
     replay: &mut Replay,
 ) -> Answer<()> {
     if let Some(present) = present {
-        return check_sitting(tally, turnout, present, electors, trace, replay);
+        return check_sitting(tally, turnout, Sitting { present, electors }, trace, replay);
     }
     // If more than half of all electors took part, then more than half were present and more than half of those took
     // part.
     let min_turnout = turnout.without_invalid;
     let overall = quorum(min_turnout, electors, Threshold::MAJORITY);
     if overall.met {
-        let step = SITTING.step("quorum-reached").with("took_part", min_turnout).with("entitled", electors);
+        let step = SITTING.step(StepKey::QuorumReached).with("took_part", min_turnout).with("entitled", electors);
         trace.add_step(step.comparing(min_turnout, electors, Threshold::MAJORITY));
-        trace.add_flag(SITTING.step("sitting-not-checked"));
+        trace.add_flag(SITTING.step(StepKey::SittingNotChecked));
         return Ok(());
     }
     Err(missing_figure_outcome(Account::Present.name(), &SITTING, trace).into())
+}
+
+/// The attendance at a joint sitting of electors.
+#[derive(Clone, Copy)]
+struct Sitting {
+    present: u64,
+    electors: u64,
 }
 
 /// Checks that more than half of the electors were present, and that more than half of those present took part.
 fn check_sitting(
     tally: &ConstituencyCount,
     turnout: &Turnout,
-    present: u64,
-    electors: u64,
+    Sitting { present, electors }: Sitting,
     trace: &mut Trace,
     replay: &mut Replay,
 ) -> Answer<()> {
     let attendance = quorum(present, electors, Threshold::MAJORITY);
-    let key = if attendance.met { "attendance-reached" } else { "attendance-missed" };
+    let key = if attendance.met { StepKey::AttendanceReached } else { StepKey::AttendanceMissed };
     let step = SITTING.step(key).with("present", present).with("entitled", electors);
     trace.add_step(step.comparing(present, electors, Threshold::MAJORITY));
     if !attendance.met {
@@ -188,22 +201,22 @@ fn check_sitting(
 
 /// The step keys of a quorum, and the name of the value that contains its total.
 struct QuorumKeys {
-    reached: &'static str,
-    missed: &'static str,
-    depends: &'static str,
+    reached: StepKey,
+    missed: StepKey,
+    depends: StepKey,
     total_name: &'static str,
 }
 
 const ELECTORS_KEYS: QuorumKeys = QuorumKeys {
-    reached: "quorum-reached",
-    missed: "quorum-missed",
-    depends: "quorum-depends-on-invalid",
+    reached: StepKey::QuorumReached,
+    missed: StepKey::QuorumMissed,
+    depends: StepKey::QuorumDependsOnInvalid,
     total_name: "entitled",
 };
 const SITTING_KEYS: QuorumKeys = QuorumKeys {
-    reached: "sitting-quorum-reached",
-    missed: "sitting-quorum-missed",
-    depends: "sitting-depends-on-invalid",
+    reached: StepKey::SittingQuorumReached,
+    missed: StepKey::SittingQuorumMissed,
+    depends: StepKey::SittingDependsOnInvalid,
     total_name: "present",
 };
 
@@ -234,19 +247,19 @@ impl QuorumRequirement {
         };
         let without = turnout.without_invalid;
         if met(without) && turnout.with_invalid.is_none_or(met) {
-            trace.add_step(step(self.keys.reached, turnout.with_invalid.unwrap_or(without)));
+            trace.add_step(step(self.keys.reached.clone(), turnout.with_invalid.unwrap_or(without)));
             return Ok(*turnout);
         }
         let Some(with) = turnout.with_invalid else {
             return Err(missing_figure_outcome(Account::InBoxes.name(), &self.citation, trace).into());
         };
         if !met(with) && !met(without) {
-            trace.add_step(step(self.keys.missed, with));
+            trace.add_step(step(self.keys.missed.clone(), with));
             return Err(Outcome::NotValid.into());
         }
         trace.add_step(
             self.citation
-                .step(self.keys.depends)
+                .step(self.keys.depends.clone())
                 .with("with_invalid", with)
                 .with("without_invalid", without)
                 .with(self.keys.total_name, self.total),
@@ -256,10 +269,10 @@ impl QuorumRequirement {
         // ballots may reach the quorum.
         let part = if reading == "with-invalid" { with } else { without };
         if met(part) {
-            trace.add_step(step(self.keys.reached, part));
+            trace.add_step(step(self.keys.reached.clone(), part));
             return Ok(Turnout { with_invalid: Some(part), without_invalid: part });
         }
-        trace.add_step(step(self.keys.missed, part));
+        trace.add_step(step(self.keys.missed.clone(), part));
         Err(Outcome::NotValid.into())
     }
 }
@@ -268,7 +281,15 @@ impl QuorumRequirement {
 fn flag_conflict(turnout: &Turnout, present: u64, electors: u64, trace: &mut Trace) {
     let voted = turnout.with_invalid.unwrap_or(turnout.without_invalid);
     if quorum(present, electors, Threshold::MAJORITY).met && quorum(voted, present, Threshold::MAJORITY).met {
-        let step = SITTING.step("quorums-conflict").with("took_part", voted);
+        let step = SITTING.step(StepKey::QuorumsConflict).with("took_part", voted);
         trace.add_flag(step.with("present", present).with("entitled", electors));
     }
+}
+
+/// The electors who voted, who were present, and who are entitled to vote.
+#[derive(Clone, Copy)]
+struct Attendance<'a> {
+    turnout: &'a Turnout,
+    present: Option<u64>,
+    electors: u64,
 }

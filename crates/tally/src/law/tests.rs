@@ -260,7 +260,7 @@ fn group_margins_match_exhaustive_search() {
     for case in vectors()["groups"].as_array().unwrap() {
         let (rule, outcome) = (&case[0], case[2].as_str().unwrap());
         let threshold = parse_threshold(rule).unwrap();
-        let group = |yes, whole| Group { yes, whole, least: threshold.least(whole).filter(|_| whole > 0) };
+        let group = |yes, whole| Group { yes, whole, least: if whole > 0 { threshold.least(whole) } else { None } };
         let votes: Vec<Vec<u64>> = case[1].as_array().unwrap().iter().map(numbers).collect();
         let groups: Vec<Group> = votes.iter().map(|votes| group(votes[0], votes.iter().sum())).collect();
         let all = group(groups.iter().map(|group| group.yes).sum(), groups.iter().map(|group| group.whole).sum());

@@ -1,7 +1,5 @@
 //! The plurality rule: the options with the most votes win.
 
-use crate::sort::CompactSort;
-
 /// A tie between more options than there are places left.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Tie {
@@ -37,7 +35,7 @@ pub struct Plurality {
 pub fn plurality(votes: &[u64], contenders: &[usize], seats: u64) -> Plurality {
     let mut ranked: Vec<(u64, usize)> =
         contenders.iter().filter_map(|&option| Some((*votes.get(option)?, option))).collect();
-    ranked.compact_sort_by_key(|&(votes, option)| (std::cmp::Reverse(votes), option));
+    ranked.sort_by_key(|&(votes, option)| (std::cmp::Reverse(votes), option));
     let seats = usize::try_from(seats).unwrap_or(usize::MAX);
     let Some(&(cutoff, _)) = ranked.get(seats) else {
         return Plurality { elected: ranked.into_iter().map(|(_, option)| option).collect(), tie: None };

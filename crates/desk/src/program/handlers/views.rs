@@ -3,7 +3,7 @@
 use std::cell::Cell;
 
 use saylau_i18n::tr;
-use saylau_record::result_file::result_file;
+use saylau_record::disk::result_file::result_file;
 use saylau_report::{compare, protocol_page, render_comparison};
 use saylau_tally::text::Id;
 
@@ -203,7 +203,13 @@ fn request_ids() -> Result<impl Fn() -> String, Failure> {
 pub(super) fn close(ctx: &Context, blockers: Vec<Blocker>) -> Result<Response, Failure> {
     let desk = ctx.desk;
     let (count, warnings) = desk.count_with_warnings(ctx.words);
-    let page = Close::new(ctx.frame(), &desk.night, warnings, blockers, desk.last_result(), ctx.fields, request_ids()?);
+    let page = Close::new(
+        ctx.frame(),
+        &desk.night,
+        Progress { warnings, blockers, result: desk.last_result() },
+        ctx.fields,
+        request_ids()?,
+    );
     html(
         &page.with_count(count, desk.figures_digest()).marking_void(&folder::void_decisions(&desk.folder, &desk.night)),
     )
@@ -217,7 +223,13 @@ pub(super) fn correct(ctx: &Context, warnings: (String, String)) -> Result<Respo
         (contest, _) => Id::new(contest).ok(),
     };
     let sheet = station.zip(contest).map(|(station, contest)| SheetId::new(&station.id, &contest));
-    html(&Correct::new(frame, &ctx.desk.night, ctx.person, sheet.as_ref(), ctx.fields, warnings, request_ids()?))
+    html(&Correct::new(
+        frame,
+        &ctx.desk.night,
+        ctx.person,
+        CorrectionState { sheet: sheet.as_ref(), typed: ctx.fields, warnings },
+        request_ids()?,
+    ))
 }
 
 fn people(ctx: &Context, slips: &[(Person, String)]) -> Result<Response, Failure> {

@@ -81,7 +81,7 @@ fn station_names(scope: &Scope, counts: &[ContestCount]) -> Vec<NamedItem> {
 fn confusable_spellings(scope: &Scope) -> Vec<String> {
     let choices = scope.settings.sources.iter().filter_map(|source| match &source.layout {
         Layout::Choice { choices, .. } | Layout::Cvr { choices, .. } => Some(choices),
-        Layout::Described(description) => Some(&description.choices),
+        Layout::Totals(description) => Some(&description.choices),
         Layout::Marks { .. } => None,
     });
     let mut found = Vec::new();

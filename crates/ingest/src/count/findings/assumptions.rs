@@ -108,7 +108,10 @@ fn unavailable_law(contest: &Contest, scope: &Scope) -> Option<Finding> {
 /// Reports that the files have fewer constituencies than the law prescribes, or that the law in force prescribes none
 /// and another edition is applied.
 fn constituency_mismatch(contest: &Contest, scope: &Scope) -> Option<Finding> {
-    let prescribed = prescribed_constituencies(contest, scope).filter(|_| contest.round == Round::First)?;
+    if contest.round != Round::First {
+        return None;
+    }
+    let prescribed = prescribed_constituencies(contest, scope)?;
     let found = contest.constituencies.len() as u64;
     let severity = if found > prescribed { Severity::Warning } else { Severity::Note };
     (found < prescribed || (found > 0 && prescribed == 0))

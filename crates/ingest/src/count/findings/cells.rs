@@ -56,13 +56,13 @@ pub(crate) fn add_columns(scope: &Scope, inputs: &Inputs, files: &[ReadFile], fi
     if by_file.is_empty() {
         return;
     }
-    for usage in &inputs.usages {
-        let (source, read) = (&scope.settings.sources[usage.source], &files[usage.file]);
-        let (Layout::Described(description), Some(bytes)) = (&source.layout, &read.bytes) else { continue };
-        if description.layout != Some(mapping::Layout::Wide) || scope.parts.contains_key(&usage.source) {
+    for source_file in &inputs.source_files {
+        let (source, read) = (&scope.settings.sources[source_file.source], &files[source_file.file]);
+        let (Layout::Totals(description), Some(bytes)) = (&source.layout, &read.bytes) else { continue };
+        if description.layout != Some(mapping::Layout::Wide) || scope.parts.contains_key(&source_file.source) {
             continue;
         }
-        let Some(findings) = by_file.get_mut(&inputs.files[usage.file].path) else { continue };
+        let Some(findings) = by_file.get_mut(&inputs.files[source_file.file].path) else { continue };
         // The file has already been parsed, so this should not fail. If it does, the finding is left without a cell.
         let Ok(sheet) = Sheet::open_with_rules(bytes, source.shape(), &source.rules, scope.file) else { continue };
         let Ok(locator) = Locator::new(source, &sheet, scope.file) else { continue };
@@ -80,7 +80,7 @@ pub(crate) fn add_columns(scope: &Scope, inputs: &Inputs, files: &[ReadFile], fi
             };
             let contest_index = finding.contest.as_ref().and_then(|contest| scope.contest(contest.as_str()));
             let is_own = locator.fixed_contest().is_none_or(|only| contest_index == Some(only));
-            let (Some(column), Some(row)) = (column.filter(|_| is_own), rows.get(&place.line)) else {
+            let (true, Some(column), Some(row)) = (is_own, column, rows.get(&place.line)) else {
                 continue;
             };
             finding.place = Some(sheet.place(*row, Some(column)));

@@ -7,10 +7,11 @@ use saylau_manifest::{Assumption, Constituencies};
 use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::election::{Contest, ContestKind, Election, Role, Round};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
+use saylau_tally::iter::single;
 use saylau_tally::text::Id;
 
 use super::{FindingExt, expected, runoff};
-use crate::count::readers::source_rows::SetAsideRow;
+use crate::count::readers::source_rows::RejectedRow;
 use crate::count::register::RegisteredStation;
 use crate::count::scope::Scope;
 
@@ -28,7 +29,7 @@ pub(crate) fn check(
     scope: &Scope,
     election: &Election,
     counts: &[ContestCount],
-    aside: &[SetAsideRow],
+    rejected: &[RejectedRow],
 ) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (contest, count) in counts.iter().enumerate() {
@@ -38,12 +39,12 @@ pub(crate) fn check(
             }
             continue;
         }
-        findings.extend(missing_stations(scope, contest, election, count, aside));
+        findings.extend(missing_stations(scope, contest, election, count, rejected));
         findings.extend(empty_constituencies(contest, election, count));
         findings.extend(empty_regions(scope, contest, count));
         findings.extend(check_region_count(scope, contest, election, count));
         findings.extend(check_constituency_count(scope, contest, election));
-        findings.extend(runoff::missing_since_first_round(scope, contest, election, counts, aside));
+        findings.extend(runoff::missing_since_first_round(scope, contest, election, counts, rejected));
         findings.extend(expected::check_station_count(scope, contest, count));
         findings.extend(check_sole_candidates(scope, contest, election));
         findings.extend(options_without_votes(scope, contest, election, count));
@@ -59,11 +60,11 @@ fn missing_stations(
     contest: usize,
     election: &Election,
     count: &ContestCount,
-    aside: &[SetAsideRow],
+    rejected: &[RejectedRow],
 ) -> Vec<Finding> {
     let Some(register) = scope.register else { return Vec::new() };
     let counted: HashSet<&Id> = count.stations.iter().map(|station| &station.station).collect();
-    let rejected = rejected_stations(contest, aside);
+    let rejected = rejected_stations(contest, rejected);
     let settings = &scope.settings.contests[contest];
     let nation = (settings.constituencies == Constituencies::Nation).then(Id::nation);
     let missing =
@@ -89,8 +90,12 @@ fn missing_stations(
 }
 
 /// Returns the stations of a contest that have at least one row set aside.
-pub(crate) fn rejected_stations(contest: usize, aside: &[SetAsideRow]) -> HashSet<&Id> {
-    aside.iter().filter(|aside| aside.about.0 == Some(contest)).filter_map(|aside| aside.about.1.as_ref()).collect()
+pub(crate) fn rejected_stations(contest: usize, rejected: &[RejectedRow]) -> HashSet<&Id> {
+    rejected
+        .iter()
+        .filter(|rejected| rejected.about.0 == Some(contest))
+        .filter_map(|rejected| rejected.about.1.as_ref())
+        .collect()
 }
 
 /// Returns the regions of these stations.
@@ -123,7 +128,7 @@ fn empty_regions(scope: &Scope, contest: usize, count: &ContestCount) -> Vec<Fin
     let nation = scope.settings.contests[contest].constituencies == Constituencies::Nation;
     // With a register, missing stations are reported individually instead.
     let applies = nation && scope.register.is_none() && !counted.is_empty();
-    let listed = scope.settings.election.regions.iter().filter(|_| applies);
+    let listed = if applies { &scope.settings.election.regions[..] } else { &[] }.iter();
     listed
         .filter(|region| !counted.contains(&region.id))
         .map(|region| {
@@ -210,8 +215,8 @@ fn check_sole_candidates(scope: &Scope, contest: usize, election: &Election) -> 
     let spans = &scope.settings.contests[contest].option_spans;
     let place = |option: &Id| Some(scope.file.place(spans.get(option.as_str())?.clone()));
     let sole_candidates = constituencies.iter().filter_map(|constituency| {
-        let mut contenders = constituency.options.iter().filter(|option| option.role == Role::Contender);
-        contenders.next().filter(|_| contenders.next().is_none())
+        let contenders = constituency.options.iter().filter(|option| option.role == Role::Contender);
+        single(contenders)
     });
     sole_candidates
         .map(|candidate| {

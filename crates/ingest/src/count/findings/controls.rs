@@ -95,10 +95,8 @@ fn bounds(count: &Count, votes_each: u64) -> [Bounds; 2] {
     let votes = count.votes_cast().unwrap_or(u64::MAX);
     let (min_valid, max_valid) = valid.map_or((votes.div_ceil(votes_each), votes), |valid| (valid, valid));
     // Blank ballots count as invalid, but a table may report them without the invalid total.
-    let spoilt = [Account::Blank, Account::Overvoted]
-        .into_iter()
-        .filter(|_| in_boxes.or(invalid).is_none())
-        .filter_map(|line| count.account(line));
+    let spoilt = if in_boxes.or(invalid).is_none() { &[Account::Blank, Account::Overvoted][..] } else { &[] };
+    let spoilt = spoilt.iter().filter_map(|line| count.account(*line));
     let min_cast = spoilt.fold(ballots_cast(count, votes_each), u64::saturating_add);
     let cast = (min_cast, in_boxes.unwrap_or(min_cast.saturating_add(max_valid - min_valid)));
     let rest = (cast.1.saturating_sub(max_valid), cast.0.saturating_sub(min_valid));

@@ -7,7 +7,6 @@ use rayon::prelude::*;
 use rustc_hash::{FxBuildHasher, FxHashMap};
 use saylau_tally::count::{Account, Count};
 use saylau_tally::finding::{Code, Finding, Severity};
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use super::FindingExt;
@@ -39,7 +38,7 @@ pub(crate) fn check(scope: &Scope, inputs: &Inputs, assembled: &Assembled) -> Ve
 fn check_contest(scope: &Scope, inputs: &Inputs, contest: usize, entries: &[StationEntry]) -> Vec<Finding> {
     let mut findings = Vec::new();
     let mut rows: Vec<&StationEntry> = entries.iter().filter(|entry| entry.origin().is_some()).collect();
-    rows.compact_sort_by_key(|entry| entry.origin());
+    rows.sort_by_key(|entry| entry.origin());
     let with_location = |finding: Finding, entry: &StationEntry| {
         Finding { place: entry.place(inputs), ..finding }
             .about(scope.contest_id(contest))
@@ -136,13 +135,15 @@ fn find_subtotals(rows: &[&StationEntry]) -> BTreeMap<usize, u64> {
             }
         }
         // A single group is covered by the scan of all rows below.
-        for group in groups.values().filter(|_| groups.len() > 1) {
-            let mut group_sum = RowSum::default();
-            for row in group {
-                group_sum.add(totals[*row]);
+        if groups.len() > 1 {
+            for group in groups.values() {
+                let mut group_sum = RowSum::default();
+                for row in group {
+                    group_sum.add(totals[*row]);
+                }
+                let sum = group.iter().find(|row| group_sum.has_subtotal(totals[**row], true, rows.len()));
+                found.extend(sum.map(|row| (*row, group_sum.rows.saturating_sub(1))));
             }
-            let sum = group.iter().find(|row| group_sum.has_subtotal(totals[**row], true, rows.len()));
-            found.extend(sum.map(|row| (*row, group_sum.rows.saturating_sub(1))));
         }
     }
     let forward: Vec<usize> = (0..rows.len()).collect();

@@ -139,7 +139,7 @@ pub(crate) fn register_lists_stations(scope: &Scope, contest: usize) -> bool {
 fn stated_stations(scope: &Scope, contest: usize) -> Option<u64> {
     let settings = &scope.settings.contests[contest];
     let all_vote = settings.constituencies == Constituencies::Nation || !settings.second_round;
-    scope.settings.stations.filter(|_| all_vote)
+    if all_vote { scope.settings.stations } else { None }
 }
 
 /// Returns a blocking finding if the number of counted stations differs from the one in `election.toml`.

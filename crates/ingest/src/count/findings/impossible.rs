@@ -29,12 +29,8 @@ pub(crate) fn check(election: &Election, counts: &[ContestCount], checks_station
         if !matches!(contest.kind, ContestKind::Custom(_)) {
             found.extend(check_regions(contest, count, &found));
         }
-        let station_findings: Vec<_> = count
-            .stations
-            .iter()
-            .filter(|_| checks_stations)
-            .filter_map(|station| check_station(contest, station))
-            .collect();
+        let stations = if checks_stations { &count.stations[..] } else { &[] };
+        let station_findings: Vec<_> = stations.iter().filter_map(|station| check_station(contest, station)).collect();
         // If most stations exceed their voters, they share a cause (such as several votes per voter), so report only
         // one.
         let reported = if 2 * station_findings.len() > count.stations.len() { 1 } else { station_findings.len() };
@@ -48,7 +44,8 @@ pub(crate) fn check(election: &Election, counts: &[ContestCount], checks_station
 /// several votes, the protocol consistency checks only detect this when the valid ballots are reported explicitly.
 pub(crate) fn excess_votes(count: &Count, votes_each: u64) -> Option<Finding> {
     let valid = count.account(Account::InBoxes)?.saturating_sub(count.account(Account::Invalid)?);
-    let max_votes = valid.checked_mul(votes_each).filter(|_| votes_each > 1 && count.account(Account::Valid).is_none());
+    let max_votes =
+        if votes_each > 1 && count.account(Account::Valid).is_none() { valid.checked_mul(votes_each) } else { None };
     check_at_most(Code::MoreVotesThanValidBallots, ("votes", count.votes_cast().ok()), ("most", max_votes))
         .map(|finding| finding.with("valid", valid))
 }
@@ -71,7 +68,10 @@ pub(crate) fn voters(
         constituency.entitled.or_else(|| registered_voters(stations_in(count()?, &constituency.id)))
     };
     eligible(&contest.id, constituency).or_else(|| {
-        let first = contest.first_round().filter(|_| contest.kind == ContestKind::Senate)?;
+        if contest.kind != ContestKind::Senate {
+            return None;
+        }
+        let first = contest.first_round()?;
         eligible(first, election.contest(first)?.constituency(&constituency.id)?)
     })
 }
@@ -79,7 +79,7 @@ pub(crate) fn voters(
 /// Warns if a station has more ballots than voters. Stations that report their ballot total are covered by the protocol
 /// consistency checks instead.
 fn check_station(contest: &Contest, station: &StationCount) -> Option<Finding> {
-    let voters = registered_voters([station]).filter(|_| station.count.account(Account::InBoxes).is_none());
+    let voters = if station.count.account(Account::InBoxes).is_none() { registered_voters([station]) } else { None };
     let ballots = voters.map(|_| ballots(contest, [station]));
     let finding = check_at_most(Code::StationOverVoters, ("ballots", ballots), ("voters", voters))?;
     let finding = finding.for_station(&station.station);
@@ -92,7 +92,7 @@ fn check_constituency(
     voters: Option<u64>,
 ) -> impl Iterator<Item = Finding> {
     let ballots = Some(ballots(contest, stations));
-    let present = sum(stations, Account::Present).filter(|_| contest.kind == ContestKind::Senate);
+    let present = if contest.kind == ContestKind::Senate { sum(stations, Account::Present) } else { None };
     [
         check_at_most(Code::MoreBallotsThanVoters, ("ballots", ballots), ("voters", voters)),
         check_at_most(Code::MorePresentThanElectors, ("present", present), ("electors", voters)),

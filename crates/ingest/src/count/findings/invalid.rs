@@ -152,9 +152,11 @@ fn try_decide(case: Case, edition: &Edition) -> Option<Vec<Determination>> {
 /// display it directly below the outcome.
 fn warning(election: &Election, contest: &Contest, constituency: Option<&Constituency>, fewest: u64) -> Message {
     let title = in_each_language(&contest.title);
-    let name = constituency
-        .filter(|_| contest.constituencies.len() > 1)
-        .map(|constituency| in_each_language(&constituency.name));
+    let name = if contest.constituencies.len() > 1 {
+        constituency.map(|constituency| in_each_language(&constituency.name))
+    } else {
+        None
+    };
     let place = match (election.contests.len() > 1, name) {
         (false, None) => Message::default(),
         (false, Some(name)) => msg!("in-constituency", name),

@@ -93,7 +93,7 @@ fn read_lines(mut reader: impl BufRead, file: &str, lines: &BTreeSet<u64>) -> Op
             let text = String::from_utf8_lossy(&line);
             let text = text.trim_start_matches('\u{feff}').trim_end_matches(['\r', '\n']);
             // For JSON Lines, a generated header precedes the first row on line 1.
-            let row = text.split_once('\r').filter(|_| number == 1).map_or(text, |(_, row)| row);
+            let row = if number == 1 { text.split_once('\r').map_or(text, |(_, row)| row) } else { text };
             found.insert((file.to_owned(), number), row.to_owned());
         }
     }

@@ -29,7 +29,7 @@ use saylau_tally::finding::{Acceptance, Finding};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
 
-use super::readers::source_rows::SetAsideRow;
+use super::readers::source_rows::RejectedRow;
 use super::scope::Scope;
 
 /// Builder methods for the text arguments of a finding's message.
@@ -96,7 +96,7 @@ pub(super) struct Figures<'a> {
     pub counts: &'a [ContestCount],
     /// The counts before any station was annulled.
     pub first_counts: &'a [ContestCount],
-    pub aside: &'a [SetAsideRow],
+    pub rejected: &'a [RejectedRow],
     /// For each contest, the stations whose invalid ballots are assumed.
     pub filled: &'a [Vec<usize>],
 }
@@ -109,9 +109,9 @@ impl Figures<'_> {
         files: &truncation::BallotFiles,
         findings: &mut Vec<Finding>,
     ) -> Result<(), Error> {
-        let Self { election, counts, first_counts, aside, filled } = *self;
+        let Self { election, counts, first_counts, rejected, filled } = *self;
         let (incomplete, alike) = rayon::join(
-            || completeness::check(scope, election, first_counts, aside),
+            || completeness::check(scope, election, first_counts, rejected),
             || alike::check(scope, election, counts),
         );
         findings.extend(incomplete.into_iter().chain(alike));

@@ -12,7 +12,7 @@ use super::FindingExt;
 use super::completeness::{group_by_constituency, regions, rejected_stations, stations_in};
 use super::expected::register_lists_stations;
 use super::impossible::with_constituency;
-use crate::count::readers::source_rows::SetAsideRow;
+use crate::count::readers::source_rows::RejectedRow;
 use crate::count::scope::Scope;
 
 /// Reports first-round stations that are missing from a second round, or missing regions if the rounds name their
@@ -22,18 +22,21 @@ pub(crate) fn missing_since_first_round(
     contest: usize,
     election: &Election,
     counts: &[ContestCount],
-    aside: &[SetAsideRow],
+    rejected: &[RejectedRow],
 ) -> Vec<Finding> {
     let is_assumed = scope.settings.contests[contest].assumed.contains(&Assumption::Stations);
-    let first =
-        election.contests[contest].first_round().filter(|_| is_assumed && !register_lists_stations(scope, contest));
+    let first = if is_assumed && !register_lists_stations(scope, contest) {
+        election.contests[contest].first_round()
+    } else {
+        None
+    };
     let Some(first) = counts.iter().find(|count| Some(&count.contest) == first) else { return Vec::new() };
     let second = &counts[contest];
     let counted: HashSet<(&Id, &Id)> =
         second.stations.iter().map(|entry| (&entry.constituency, &entry.station)).collect();
     let is_counted = |entry: &StationCount| counted.contains(&(&entry.constituency, &entry.station));
     let by_name = first.stations.iter().any(is_counted);
-    let rejected = rejected_stations(contest, aside);
+    let rejected = rejected_stations(contest, rejected);
     let mut findings = Vec::new();
     for (constituency, current) in group_by_constituency(second) {
         let previous = stations_in(first, constituency);
@@ -46,9 +49,11 @@ pub(crate) fn missing_since_first_round(
         } else {
             // A round without regions is only a grand total, so missing regions cannot be detected.
             let current = regions(current);
+            if current.is_empty() {
+                return Vec::new();
+            }
             regions(previous)
                 .difference(&current)
-                .filter(|_| !current.is_empty())
                 .map(|region| Finding::new(Code::RunoffLacksRegion, Severity::Blocking).with_text("region", region))
                 .collect()
         };

@@ -18,7 +18,7 @@ use crate::count::scope::Scope;
 /// The number of bytes at the end of a file that are searched for the last line.
 const TAIL_BYTES: u64 = 1 << 12;
 
-/// The ballot files that were read, with the column mapping of each usage.
+/// The ballot files that were read, with the column mapping of each source file.
 pub(crate) struct BallotFiles<'a> {
     pub folder: &'a Folder,
     pub inputs: &'a Inputs,
@@ -33,22 +33,23 @@ impl BallotFiles<'_> {
         if !scope.file.extra().flags.warns_of_cut_line {
             return Vec::new();
         }
-        let usages = (0..self.inputs.usages.len()).into_par_iter();
-        usages.filter_map(|usage| self.check_usage(usage, scope, election, counts)).collect()
+        let source_files = (0..self.inputs.source_files.len()).into_par_iter();
+        source_files.filter_map(|source_file| self.check_source_file(source_file, scope, election, counts)).collect()
     }
 
-    fn check_usage(
+    fn check_source_file(
         &self,
-        usage_index: usize,
+        source_file_index: usize,
         scope: &Scope,
         election: &Election,
         counts: &[ContestCount],
     ) -> Option<Finding> {
-        let (usage, mapping) = (self.inputs.usages[usage_index], self.mappings[usage_index].as_ref()?);
-        let (source, file) = (&scope.settings.sources[usage.source], &self.files[usage.file]);
+        let (source_file, mapping) =
+            (self.inputs.source_files[source_file_index], self.mappings[source_file_index].as_ref()?);
+        let (source, file) = (&scope.settings.sources[source_file.source], &self.files[source_file.file]);
         // A truncated archive or workbook fails to open, so only plain files need this check.
         let (Layout::Choice { choices, .. }, None) = (&source.layout, &file.read_as) else { return None };
-        let path = self.inputs.path(usage_index);
+        let path = self.inputs.path(source_file_index);
         let mut text = self.folder.input(path).ok()?.open().ok()?;
         let row = unterminated_row(&mut text, file.length, source.opening.delimiter)?;
         let column = |meaning| usize::try_from(mapping.columns.get(&meaning)?.last()?.position?).ok();

@@ -77,7 +77,10 @@ fn format_ranges(positions: &BTreeSet<usize>) -> String {
 
 /// Returns `true` if `votes` for a candidate missing from the ballot paper could change who wins a constituency.
 fn could_change_winner(contest: &Contest, constituency: &Id, sums: &ContestSums, votes: u64) -> bool {
-    let Some(count) = sums.constituencies.get(constituency).filter(|_| votes > 0) else { return false };
+    if votes == 0 {
+        return false;
+    }
+    let Some(count) = sums.constituencies.get(constituency) else { return false };
     let mut all: Vec<u128> = count.votes.iter().map(|votes| u128::from(*votes)).collect();
     all.sort_unstable_by(|a, b| b.cmp(a));
     let place = |place: usize| all.get(place).copied().unwrap_or_default();

@@ -33,21 +33,22 @@ use crate::count::stored_formats::plain;
 /// The number of bytes read to find a file's header.
 const HEADER_BYTES: usize = 1 << 20;
 
-/// A ballot file with its usage indices, the text before its rows, and its input index in the groups.
+/// A ballot file with its source file indices, the text before its rows, and its input index in the groups.
 struct GroupedFile {
     uses: Range<usize>,
     head: Bytes,
     input: usize,
 }
 
-/// Counts the ballot files by grouping identical rows, except for the usages in `handled`. Returns an empty list if any
+/// Counts the ballot files by grouping identical rows, except for the source files in `handled`. Returns an empty list if any
 /// file cannot be grouped, because all ballot numbers must be compared by the same method.
 pub(crate) fn count(scope: &Scope, input: Input, inputs: &Inputs, handled: &BTreeSet<usize>) -> Result<Counted, Error> {
     let Input { folder, options, .. } = input;
-    let source = |usage: usize| &scope.settings.sources[inputs.usages[usage].source];
-    let is_pending = |usage: usize| source(usage).layout.contains_ballots() && !handled.contains(&usage);
+    let source = |source_file: usize| &scope.settings.sources[inputs.source_files[source_file].source];
+    let is_pending =
+        |source_file: usize| source(source_file).layout.contains_ballots() && !handled.contains(&source_file);
     let all: Vec<Range<usize>> =
-        inputs.usage_ranges().into_iter().filter(|uses| uses.clone().any(is_pending)).collect();
+        inputs.source_file_ranges().into_iter().filter(|uses| uses.clone().any(is_pending)).collect();
     if all.is_empty() || options.scanner == Scanner::Csv || !all.iter().all(|uses| uses.clone().all(is_pending)) {
         return Ok(Vec::new());
     }
@@ -83,7 +84,7 @@ pub(crate) fn count(scope: &Scope, input: Input, inputs: &Inputs, handled: &BTre
 
 /// Returns `true` if the `existing` grouping is at least as fine as `needed`, so that its groups can be reused.
 fn is_reusable(existing: &Grouping, needed: &Grouping) -> bool {
-    let number = existing.number.iter().filter(|_| needed.number.is_none());
+    let number = (needed.number.is_none()).then(|| existing.number.iter()).into_iter().flatten();
     let mut dropped = existing.left_out.iter().chain(&existing.weight).chain(number);
     (existing.delimiter, existing.header_rows, existing.width) == (needed.delimiter, needed.header_rows, needed.width)
         && (needed.number.is_none() || existing.number == needed.number)
@@ -181,7 +182,7 @@ struct Reader<'a> {
     grouped: &'a Grouped,
 }
 
-/// A file's row groups, and the reading of each of its usages.
+/// A file's row groups, and the reading of each of its source files.
 type GroupReadings = (Vec<Group>, Vec<SourceRows>);
 
 impl Reader<'_> {
@@ -195,10 +196,10 @@ impl Reader<'_> {
             let picked = &picked[before(file.input)..before(file.input + 1)];
             let readings = if picked.is_empty() { readings } else { self.read_file(file, picked)?.1 };
             for reading in readings {
-                let bytes = (!picked.is_empty() && reading.usage == file.uses.start)
+                let bytes = (!picked.is_empty() && reading.source_file == file.uses.start)
                     .then(|| with_content(&file.head, sparse_text(picked)));
                 let read = ReadFile { bytes, ..self.grouped.read(file.input)? };
-                all.push((reading.usage, read, SourceRows { grouped_rows: None, ..reading }));
+                all.push((reading.source_file, read, SourceRows { grouped_rows: None, ..reading }));
             }
         }
         Ok(all)
@@ -215,12 +216,12 @@ impl Reader<'_> {
             group.rows -= picked_per_group.get(&group.index).unwrap_or(&0);
         }
         let single = sparse_text(picked);
-        let read_usage = |usage: usize| {
-            let source = &self.scope.settings.sources[self.inputs.usages[usage].source];
+        let read_source_file = |source_file: usize| {
+            let source = &self.scope.settings.sources[self.inputs.source_files[source_file].source];
             let header = open(self.scope, source, &file.head)?;
             let read = if matches!(source.layout, Layout::Marks { .. }) { marks::read } else { choice::read };
             let mut reading =
-                SourceRows { usage, grouped_rows: Some(GroupedRows::new(&groups)), ..SourceRows::default() };
+                SourceRows { source_file, grouped_rows: Some(GroupedRows::new(&groups)), ..SourceRows::default() };
             read(self.scope, source, &mut header.with_rows(&rows), &mut reading)?;
             if !picked.is_empty() {
                 let mut sheet = header.with_rows(&single);
@@ -230,12 +231,12 @@ impl Reader<'_> {
             }
             Ok(reading)
         };
-        let readings: Vec<Result<_, Error>> = file.uses.clone().into_par_iter().map(read_usage).collect();
+        let readings: Vec<Result<_, Error>> = file.uses.clone().into_par_iter().map(read_source_file).collect();
         let readings = readings.into_iter().collect::<Result<_, _>>()?;
         Ok((groups, readings))
     }
 
-    /// Selects the rows to read individually: those of groups that some usage did not count, and those whose ballot
+    /// Selects the rows to read individually: those of groups that some source file did not count, and those whose ballot
     /// number may be a duplicate.
     fn pick(&self, files: &[GroupReadings]) -> Result<Arc<[Picked]>, Error> {
         let groups = &self.grouped.groups;
@@ -246,7 +247,7 @@ impl Reader<'_> {
             files.iter().flat_map(|(groups, all)| all.iter().map(move |file_reading| (groups, file_reading)))
         {
             let Some(GroupedRows { outcomes, within, .. }) = &reading.grouped_rows else { continue };
-            let source = self.inputs.usages[reading.usage].source;
+            let source = self.inputs.source_files[reading.source_file].source;
             let check = (self.scope.settings.sources[source].purpose == Purpose::Check).then_some(source);
             let within: Vec<usize> = within.iter().map(|place| intern(&mut places, place)).collect();
             for (group, outcome) in file_groups.iter().zip(outcomes) {

@@ -215,7 +215,7 @@ impl BallotCounter<'_> {
         };
         self.cells.clear();
         extend_key(&mut self.cells, row, &self.places);
-        let known = self.known.get(&self.cells).filter(|_| row.malformed.is_none());
+        let known = if row.malformed.is_none() { self.known.get(&self.cells) } else { None };
         let known = known.and_then(|tally| Some((tally, read(&reading.tallies[tally].located).ok()?)));
         let (tally, mark) = if let Some(known) = known {
             known

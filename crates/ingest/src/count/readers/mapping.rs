@@ -17,7 +17,7 @@ use crate::count::scope::{Locator, Scope};
 /// Creates a source's mapping with its layout and its contest, station, region and constituency columns.
 pub(crate) fn new(scope: &Scope, source: &SourceSettings, sheet: &Sheet, locator: &Locator) -> Mapping {
     let mut mapping = Mapping::new(match &source.layout {
-        Layout::Described(description) => description.layout.unwrap_or(mapping::Layout::Wide),
+        Layout::Totals(description) => description.layout.unwrap_or(mapping::Layout::Wide),
         Layout::Choice { .. } => mapping::Layout::Choice,
         Layout::Marks { .. } => mapping::Layout::Marks,
         Layout::Cvr { .. } => mapping::Layout::Cvr,

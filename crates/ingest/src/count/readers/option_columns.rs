@@ -85,18 +85,20 @@ pub(crate) fn option_columns(
     for contest in 0..scope.settings.contests.len() {
         let is_relevant = locator.fixed_contest().is_none_or(|only| only == contest);
         let mut columns = BTreeMap::new();
-        for option in all_options(scope, contest).filter(|_| is_relevant) {
-            if columns.contains_key(&option.id) {
-                continue;
-            }
-            let column = match options {
-                Some(_) => named.get(option.id.as_str()).copied(),
-                None => sheet.named(option.id.as_str())?,
-            };
-            if let Some(column) = column {
-                columns.insert(&option.id, column);
-            } else {
-                missing.get_or_insert((contest, &option.id));
+        if is_relevant {
+            for option in all_options(scope, contest) {
+                if columns.contains_key(&option.id) {
+                    continue;
+                }
+                let column = match options {
+                    Some(_) => named.get(option.id.as_str()).copied(),
+                    None => sheet.named(option.id.as_str())?,
+                };
+                if let Some(column) = column {
+                    columns.insert(&option.id, column);
+                } else {
+                    missing.get_or_insert((contest, &option.id));
+                }
             }
         }
         // A file only needs the columns of the constituencies it covers.

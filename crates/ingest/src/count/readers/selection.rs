@@ -123,7 +123,7 @@ impl<'a> Selection<'a> {
     }
 }
 
-/// Counts the rows of a file that at least one usage reads, given each usage's row count and selection mask.
+/// Counts the rows of a file that at least one source file reads, given each source file's row count and selection mask.
 pub(crate) fn rows_read(uses: &[(u64, Option<&Selected>)]) -> u64 {
     let unfiltered = uses.iter().filter(|(_, selected)| selected.is_none()).map(|(rows, _)| *rows).max();
     unfiltered
@@ -135,7 +135,7 @@ pub(crate) fn findings(inputs: &Inputs, readings: &[SourceRows]) -> Vec<Finding>
     let mut findings = Vec::new();
     let mut uses = vec![Vec::new(); inputs.files.len()];
     for reading in readings {
-        uses[inputs.usages[reading.usage].file].push((reading.rows, reading.selected.as_ref()));
+        uses[inputs.source_files[reading.source_file].file].push((reading.rows, reading.selected.as_ref()));
     }
     for (file, uses) in inputs.files.iter().zip(uses) {
         let selections = uses.iter().map(|(_, selected)| selected.map(|selected| selected.all));

@@ -1,6 +1,6 @@
 //! The output of reading one file for one source: figures, rows set aside and findings.
 //!
-//! Several sources may use one file; each usage accounts for every row independently.
+//! Several sources may use one file; each source file accounts for every row independently.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -29,21 +29,21 @@ use crate::count::totals::{Extract, Interner};
 /// The maximum number of skipped rows whose line numbers are listed in a finding.
 const MAX_LISTED_LINES: usize = 10;
 
-/// The (usage, file, rows) of each usage that was counted.
+/// The (source file, file, rows) of each source file that was counted.
 pub(crate) type Counted = Vec<(usize, ReadFile, SourceRows)>;
 
-/// Identifies a row within one usage of a file. Sorts by file, source and line.
+/// Identifies a row within one source file of a file. Sorts by file, source and line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Origin {
-    /// Index into `Inputs::usages`.
-    pub usage: usize,
+    /// Index into `Inputs::source files`.
+    pub source_file: usize,
     /// The row's line and byte range in the file.
     pub place: RowPlace,
 }
 
 /// A row that is excluded from the count, with the code of the reason.
 #[derive(Clone)]
-pub(crate) struct SetAsideRow {
+pub(crate) struct RejectedRow {
     /// The row's location.
     pub origin: Origin,
     /// The code of the finding that explains the rejection.
@@ -255,8 +255,8 @@ pub(crate) struct NumberedBallot {
 /// A "reading": the protocols, tallies, rows set aside and findings from reading one file for one source.
 #[derive(Default)]
 pub(crate) struct SourceRows {
-    /// Index into `Inputs::usages`.
-    pub usage: usize,
+    /// Index into `Inputs::source files`.
+    pub source_file: usize,
     /// The column mapping that was used.
     pub mapping: Option<Arc<Mapping>>,
     /// The number of data rows that belong to the source.
@@ -285,7 +285,7 @@ pub(crate) struct SourceRows {
     /// Rows skipped by the source's rules; they are not data rows.
     pub skipped: Skipped,
     /// The rows excluded from the count.
-    pub aside: Vec<SetAsideRow>,
+    pub rejected: Vec<RejectedRow>,
     /// The findings reported while reading.
     pub findings: Vec<Finding>,
     /// Mismatched totals, which become findings unless corrections resolve them.
@@ -296,11 +296,17 @@ pub(crate) struct SourceRows {
     pub unused: Option<UnusedColumns>,
 }
 
+/// The row that is rejected, and the cell that caused it.
+pub(crate) struct RejectedAt {
+    pub cell: CellPlace,
+    pub place: RowPlace,
+}
+
 impl SourceRows {
     /// Returns a copy of a reading of ballots.
     pub(crate) fn clone_ballots(&self) -> Self {
         Self {
-            usage: self.usage,
+            source_file: self.source_file,
             mapping: self.mapping.clone(),
             rows: self.rows,
             selected: self.selected.clone(),
@@ -309,7 +315,7 @@ impl SourceRows {
             ranked: self.ranked.clone(),
             numbered: self.numbered.clone(),
             skipped: self.skipped.clone(),
-            aside: self.aside.clone(),
+            rejected: self.rejected.clone(),
             findings: self.findings.clone(),
             ..Self::default()
         }
@@ -324,7 +330,13 @@ impl SourceRows {
         about: (Option<usize>, Option<&str>),
         reason: &Reason,
     ) {
-        self.reject_at(scope, CellPlace::new(sheet, place, reason.column), place, about, reason, None);
+        self.reject_at(
+            scope,
+            RejectedAt { cell: CellPlace::new(sheet, place, reason.column), place },
+            about,
+            reason,
+            None,
+        );
     }
 
     /// Excludes a row from the count and records a blocking finding at `cell`. `row` is the row's text, if the file's
@@ -332,8 +344,7 @@ impl SourceRows {
     pub(crate) fn reject_at(
         &mut self,
         scope: &Scope,
-        cell: CellPlace,
-        place: RowPlace,
+        RejectedAt { cell, place }: RejectedAt,
         (contest, station): (Option<usize>, Option<&str>),
         reason: &Reason,
         row: Option<String>,
@@ -343,17 +354,23 @@ impl SourceRows {
         finding.contest = contest.map(|contest| scope.contest_id(contest).clone());
         finding.station.clone_from(&station);
         let names_column = matches!(reason.code, Code::CellEmpty | Code::NameUnusable) && reason.values.is_empty();
-        for (name, text) in [("sheet_cell", cell.sheet_cell), ("column", cell.column.filter(|_| names_column))] {
+        for (name, text) in [("sheet_cell", cell.sheet_cell), ("column", if names_column { cell.column } else { None })]
+        {
             finding.values.extend(text.map(|text| (name.to_owned(), Value::Text(text))));
         }
         finding.values.extend(reason.values.iter().map(|(name, value)| ((*name).to_owned(), value.clone())));
         self.findings.push(finding);
-        self.aside.push(SetAsideRow { origin: self.origin(place), code: reason.code, about: (contest, station), row });
+        self.rejected.push(RejectedRow {
+            origin: self.origin(place),
+            code: reason.code,
+            about: (contest, station),
+            row,
+        });
     }
 
     /// Identifies the row at `place` in this reading's file.
     pub(crate) fn origin(&self, place: RowPlace) -> Origin {
-        Origin { usage: self.usage, place }
+        Origin { source_file: self.source_file, place }
     }
 }
 

@@ -194,19 +194,21 @@ pub(crate) fn merge_across_files<'a>(
     let register = scope.settings.register.as_ref().map(|register| register.file.get_ref().as_str());
     let mut files: Vec<Option<UnusedColumnSet>> = inputs.files.iter().map(|_| None).collect();
     for reading in readings {
-        let usage = inputs.usages[reading.usage];
+        let source_file = inputs.source_files[reading.source_file];
         // Ballot files have no figures outside their configured columns.
         let unused = reading.unused.clone().unwrap_or_default();
-        let file = files[usage.file].get_or_insert_with(|| UnusedColumnSet {
+        let file = files[source_file.file].get_or_insert_with(|| UnusedColumnSet {
             columns: unused.clone(),
             is_transposed: false,
-            first: inputs.files[usage.file].path.as_str(),
+            first: inputs.files[source_file.file].path.as_str(),
             files: 1,
             counted: Default::default(),
         });
         file.columns.retain(|column, votes| {
             let other = unused.get(column);
-            *votes = votes.take().filter(|_| other.is_some_and(Option::is_some));
+            if !other.is_some_and(Option::is_some) {
+                *votes = None;
+            }
             other.is_some()
         });
         let position = |column: &Column| column.position.and_then(|position| usize::try_from(position).ok());
@@ -220,7 +222,9 @@ pub(crate) fn merge_across_files<'a>(
     // Skip the register's file, because the register uses additional columns.
     for file in files.into_iter().flatten().filter(|entry| !entry.columns.is_empty() && register != Some(entry.first)) {
         match merged.entry((file.columns.keys().cloned().collect(), file.is_transposed)) {
-            Entry::Vacant(first) => drop(first.insert(file)),
+            Entry::Vacant(first) => {
+                first.insert(file);
+            }
             Entry::Occupied(mut first) => first.get_mut().add(file.columns),
         }
     }

@@ -21,7 +21,7 @@ use crate::count::readers::selection::Selection;
 use crate::count::readers::source_rows::{Protocol, SourceRows, is_placeholder, malformed};
 use crate::count::readers::versions::parse_version;
 use crate::count::scope::{Locator, Scope};
-use crate::count::totals::columns::{ChoiceColumns, DescribedColumns};
+use crate::count::totals::columns::{ChoiceColumns, TotalsColumns};
 use crate::count::totals::interner::Interner;
 use crate::count::totals::packed::{Figure, PlaceKey};
 use crate::count::totals::rows::{Context, Rejection, RowOutcome, TableReader};
@@ -31,16 +31,21 @@ pub(crate) fn read_strictly(
     scope: &Scope,
     source: &SourceSettings,
     description: &Description,
-    usage: usize,
+    source_file: usize,
     sheet: &mut Sheet,
 ) -> Result<SourceRows, Error> {
     let context = Context { file: scope.file, settings: scope.settings, source, description };
     let mut texts = Interner::exact();
     let (reading, extract) = if let Some(stations) = description.stations {
-        transposed::read(scope, &context, usage, sheet, stations, &mut texts)?
+        transposed::read(
+            transposed::TransposedFile { scope, context: &context, source_file },
+            sheet,
+            stations,
+            &mut texts,
+        )?
     } else {
         let rules = StrictRules::new(scope, &context, sheet)?;
-        let mut table = TableReader::new(&context, usage, sheet, Some(&rules), &mut texts)?;
+        let mut table = TableReader::new(&context, source_file, sheet, Some(&rules), &mut texts)?;
         table.read(sheet, 0)?;
         let skipped = sheet.passed_over().map(|row| (row.place, row));
         rules.compare_total(&mut table, skipped, |row, column| sheet.place(row, Some(column)));
@@ -88,7 +93,7 @@ impl<'a> StrictRules<'a> {
         &self,
         description: &Description,
         sheet: &Sheet,
-        columns: &mut DescribedColumns,
+        columns: &mut TotalsColumns,
         mapping: &mut Mapping,
     ) {
         mapping.only = self.selection.conditions(sheet);
@@ -186,7 +191,10 @@ impl<'a> StrictRules<'a> {
         let SourceRows { protocols, findings, selected: None, .. } = &mut table.reading else { return };
         let is_complete =
             !protocols.is_empty() && table.extract.rejected.is_empty() && table.columns.place.version.is_none();
-        let Some(contest) = self.locator.fixed_contest().filter(|_| is_complete) else { return };
+        if !is_complete {
+            return;
+        }
+        let Some(contest) = self.locator.fixed_contest() else { return };
         let Some([OptionColumns { on_paper, .. }]) = self.options[contest].as_deref() else { return };
         let mut totals = rows.filter_map(|(location, row)| {
             let figures: Vec<u64> =

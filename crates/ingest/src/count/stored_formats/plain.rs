@@ -50,7 +50,10 @@ impl PlainRules {
         let columns =
             |wanted| locator.meanings().into_iter().find(|(meaning, _)| *meaning == wanted).map(|(_, all)| all);
         let index = scope.settings.sources.iter().position(|other| std::ptr::eq(other, source));
-        let source = index.filter(|_| is_plain(scope, source))?;
+        if !is_plain(scope, source) {
+            return None;
+        }
+        let source = index?;
         Some(Self { source, station: columns(Meaning::Station)?, contest: columns(Meaning::Contest)?, others })
     }
 
@@ -77,7 +80,10 @@ impl PlainRules {
 
     /// Blames the contest if the register gives a station no constituency in it.
     pub(crate) fn explain(&self, scope: &Scope, contest: Option<usize>, reason: Reason) -> Reason {
-        let Some(contest) = contest.filter(|_| reason.code == Code::ConstituencyUnknown) else { return reason };
+        if reason.code != Code::ConstituencyUnknown {
+            return reason;
+        }
+        let Some(contest) = contest else { return reason };
         let column = self.contest.iter().chain(&self.station).next().copied();
         Reason { column, ..Reason::new(Code::ContestUnknown) }.text("contest", scope.contest_id(contest).as_str())
     }

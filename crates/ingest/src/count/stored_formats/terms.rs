@@ -49,7 +49,7 @@ fn is_term(word: &str) -> bool {
 /// Returns what a header names. `bare` is `folded` without its generic words.
 fn header_kind(folded: &str, bare: &str) -> Option<&'static str> {
     let kind = |text: &str| ["votes", "choice", "list", "party", "other"].into_iter().find(|kind| has(kind, text));
-    let from_all_parts = || bare.split(' ').map(kind).reduce(|first, next| first.filter(|_| first == next))?;
+    let from_all_parts = || bare.split(' ').map(kind).reduce(|first, next| if first == next { first } else { None })?;
     let from_compound = || {
         let generic = lines().filter(|(list, _)| *list == "generic").flat_map(|(_, texts)| texts.split(", "));
         let rests =
@@ -64,9 +64,9 @@ fn header_kind(folded: &str, bare: &str) -> Option<&'static str> {
 fn is_phrase_of_votes(folded: &str) -> bool {
     let kind = |text: &str| ["part-votes", "part-account", "part-neutral"].into_iter().find(|kind| has(kind, text));
     let kinds = |word: &str| {
-        let long = |half: &str| kind(half).filter(|_| half.chars().count() > 2);
-        let mut halves =
-            word.char_indices().filter(|_| word.len() <= MAX_COMPOUND_BYTES).map(|(at, _)| word.split_at(at));
+        let long = |half: &str| if half.chars().count() > 2 { kind(half) } else { None };
+        let compound = if word.len() <= MAX_COMPOUND_BYTES { word } else { "" };
+        let mut halves = compound.char_indices().map(|(at, _)| word.split_at(at));
         kind(word)
             .map(|kind| vec![kind])
             .or_else(|| halves.find_map(|(left, right)| Some(vec![long(left)?, long(right)?])))

@@ -14,16 +14,22 @@ use super::layouts::StrictRules;
 use crate::count::readers::source_rows::{CellPlace, SourceRows};
 use crate::count::scope::Scope;
 use crate::count::totals::interner::Interner;
-use crate::count::totals::rows::{Context, Extract, RejectedRow, RowOutcome, TableReader};
+use crate::count::totals::rows::{Context, Extract, RejectedFigures, RowOutcome, TableReader};
 
 /// A line of the table, with its location in the file.
 type Line = (RowPlace, Record);
 
+/// The source that a transposed file belongs to.
+#[derive(Clone, Copy)]
+pub(super) struct TransposedFile<'a> {
+    pub scope: &'a Scope<'a>,
+    pub context: &'a Context<'a>,
+    pub source_file: usize,
+}
+
 /// Reads one protocol from each station column. Findings point at the cells' real locations.
 pub(super) fn read(
-    scope: &Scope,
-    context: &Context,
-    usage: usize,
+    TransposedFile { scope, context, source_file }: TransposedFile,
     sheet: &mut Sheet,
     StationColumns { line, first, last }: StationColumns,
     texts: &mut Interner,
@@ -34,7 +40,7 @@ pub(super) fn read(
     names.read_like(sheet);
     let relocate = |error| relocate_duplicate_error(error, &lines, line, sheet);
     let rules = StrictRules::new(scope, context, &names).map_err(relocate)?;
-    let mut table = TableReader::new(context, usage, &names, Some(&rules), texts).map_err(relocate)?;
+    let mut table = TableReader::new(context, source_file, &names, Some(&rules), texts).map_err(relocate)?;
     let width = lines[0].1.len();
     let last = last.unwrap_or(usize::MAX).min(width - 1);
     for &merged in &table.merged {
@@ -57,7 +63,7 @@ pub(super) fn read(
             let name = rejection.reason.column.map(|line| names.column_name(line));
             let cell = CellPlace { column: name, ..CellPlace::new(sheet, place, Some(column)) };
             let text = cells.iter().map(|cell| quote_if_needed(text(cell), b',')).collect::<Vec<_>>().join(",");
-            table.extract.rejected.push(RejectedRow { location, cell, rejection, text });
+            table.extract.rejected.push(RejectedFigures { location, cell, rejection, text });
         }
     }
     let others: Vec<_> =

@@ -5,7 +5,7 @@ use rustc_hash::FxHashMap;
 use saylau_sources::coded::{CodedRows, Ints};
 use saylau_sources::sheet::Row;
 
-use super::columns::{DescribedColumns, PlaceColumns};
+use super::columns::{PlaceColumns, TotalsColumns};
 use super::packed::{Figure, PlaceKey};
 use crate::count::readers::unused::{CellKind, UnusedTracker, cell_kind};
 
@@ -66,7 +66,7 @@ pub(super) struct CodeCache {
 
 impl CodeCache {
     /// Creates an empty cache. Returns `None` if rows have several figures, or versions.
-    pub(super) fn new(columns: &DescribedColumns, table: &CodedRows) -> Option<Self> {
+    pub(super) fn new(columns: &TotalsColumns, table: &CodedRows) -> Option<Self> {
         let ([group], []) = (&columns.groups[..], &columns.sums[..]) else { return None };
         let [votes] = group.votes[..] else { return None };
         let PlaceColumns { contest, station, region, constituency, version: None } = &columns.place else {

@@ -53,7 +53,7 @@ pub(crate) struct SummedColumns {
 }
 
 /// The resolved columns and row filters of a described table.
-pub(crate) struct DescribedColumns {
+pub(crate) struct TotalsColumns {
     pub place: PlaceColumns,
     pub parts: Vec<usize>,
     pub groups: Vec<ChoiceColumns>,
@@ -75,7 +75,7 @@ pub(crate) struct DescribedColumns {
     pub not_votes: Vec<usize>,
 }
 
-impl DescribedColumns {
+impl TotalsColumns {
     /// Returns the indices of all columns that are read.
     pub(super) fn used(&self) -> Vec<usize> {
         let groups = self.groups.iter().flat_map(|group| group.choice.iter().chain(&group.votes));
@@ -99,7 +99,7 @@ pub(super) fn first_column(sheet: &Sheet, name: &Spanned<ColumnName>, file: &Ele
 }
 
 /// Resolves all columns of a description against a sheet's header, and builds the mapping that the result reports.
-pub(super) fn columns(cx: &Context, sheet: &Sheet, texts: &mut Interner) -> Result<(DescribedColumns, Mapping), Error> {
+pub(super) fn columns(cx: &Context, sheet: &Sheet, texts: &mut Interner) -> Result<(TotalsColumns, Mapping), Error> {
     let Context { file, settings, source, description } = *cx;
     let resolve_all = |names: &[Spanned<ColumnName>]| {
         names.iter().map(|name| first_column(sheet, name, file)).collect::<Result<Vec<_>, _>>()
@@ -135,7 +135,7 @@ pub(super) fn columns(cx: &Context, sheet: &Sheet, texts: &mut Interner) -> Resu
     add_columns(&mut mapping, sheet, Meaning::Option, groups.iter().flat_map(|group| &group.choice).copied());
     add_columns(&mut mapping, sheet, Meaning::Votes, groups.iter().flat_map(|group| &group.votes).copied());
     mapping.choices = spellings(&description.choices);
-    let mut columns = DescribedColumns {
+    let mut columns = TotalsColumns {
         keep: rules(&description.keep)?,
         drop: rules(&description.drop)?,
         total: rules(&description.total)?,
@@ -220,7 +220,7 @@ fn resolve_sums(
     context: &Context,
     sheet: &Sheet,
     texts: &mut Interner,
-    columns: &DescribedColumns,
+    columns: &TotalsColumns,
     mapping: &mut Mapping,
 ) -> Result<Vec<SummedColumns>, Error> {
     let Context { file, description, .. } = *context;
@@ -250,8 +250,12 @@ fn resolve_sums(
         let account = Account::from_name(label);
         let mapped: Vec<_> = terms.iter().map(|(column, _)| sheet.mapped(*column)).collect();
         match (account, Id::new(label), mapped.as_slice()) {
-            (Some(account), ..) => drop(mapping.accounts.insert(account, mapped)),
-            (None, Ok(id), [only]) => drop(mapping.options.insert(id, only.clone())),
+            (Some(account), ..) => {
+                mapping.accounts.insert(account, mapped);
+            }
+            (None, Ok(id), [only]) => {
+                mapping.options.insert(id, only.clone());
+            }
             _ => {}
         }
         sums.push(SummedColumns {

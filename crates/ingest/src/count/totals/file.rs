@@ -49,11 +49,16 @@ impl<'a> FileReader<'a> {
     }
 
     /// Extracts the figures of a source, streaming the file if it is large.
-    pub(super) fn read(&mut self, context: &Context, usage: usize, texts: &mut Interner) -> Result<Extracted, Error> {
+    pub(super) fn read(
+        &mut self,
+        context: &Context,
+        source_file: usize,
+        texts: &mut Interner,
+    ) -> Result<Extracted, Error> {
         let Description { each, tables, turned, .. } = context.description;
         let is_plain = each.is_none() && tables.is_none() && !turned;
         if let Some(opened) = (is_plain && self.bytes.is_none()).then(|| self.stream()).flatten()
-            && let Some(extracted) = self.read_in_blocks(context, usage, opened, texts)?
+            && let Some(extracted) = self.read_in_blocks(context, source_file, opened, texts)?
         {
             return Ok(extracted);
         }
@@ -62,16 +67,21 @@ impl<'a> FileReader<'a> {
         normalise_line_ends(&mut bytes.content);
         let (digest, read_as) = (Digest { sha256: bytes.sha256.clone(), length: bytes.length }, bytes.read_as.clone());
         let reshaped = shape::reshape(context, &bytes)?;
-        let (mut table, mut sheet) = TableReader::open(context, usage, &bytes, reshaped.as_ref(), texts)?;
-        if let Some(width) = sheet.width().filter(|_| is_plain && self.has_several_sources && self.table.is_none()) {
+        let (mut table, mut sheet) = TableReader::open(context, source_file, &bytes, reshaped.as_ref(), texts)?;
+        if let Some(width) = sheet.width()
+            && is_plain
+            && self.has_several_sources
+            && self.table.is_none()
+        {
             let rows = CodedRows::read(sheet.content(), opening.delimiter, width).ok();
             let file = |rows| CodedFile { read_as: read_as.clone(), digest: digest.clone(), rows };
             self.table = rows.map(|rows| SharedTable::new(Arc::new(file(rows))));
         }
-        let is_read = self.table.as_mut().filter(|_| is_plain).map(|shared| table.read_shared(&mut sheet, shared));
+        let is_read =
+            if is_plain { self.table.as_mut().map(|shared| table.read_shared(&mut sheet, shared)) } else { None };
         if is_read == Some(false) {
             drop(table);
-            (table, sheet) = TableReader::open(context, usage, &bytes, None, texts)?;
+            (table, sheet) = TableReader::open(context, source_file, &bytes, None, texts)?;
         }
         if is_read != Some(true) {
             table.read(&mut sheet, 0)?;
@@ -98,7 +108,7 @@ impl<'a> FileReader<'a> {
     fn read_in_blocks(
         &mut self,
         context: &Context,
-        usage: usize,
+        source_file: usize,
         opened: Opened,
         texts: &mut Interner,
     ) -> Result<Option<Extracted>, Error> {
@@ -107,7 +117,7 @@ impl<'a> FileReader<'a> {
         let mut fill = |block: &mut Vec<u8>| blocks.read(block, BLOCK_BYTES).map_err(|error| explain(path, error));
         let mut first = Bytes { path: path.to_owned(), ..Bytes::default() };
         fill(&mut first.content)?;
-        let Ok((mut table, mut sheet)) = TableReader::open(context, usage, &first, None, texts) else {
+        let Ok((mut table, mut sheet)) = TableReader::open(context, source_file, &first, None, texts) else {
             return Ok(None);
         };
         if sheet.lines() as u64 <= context.description.header.last
@@ -132,7 +142,7 @@ impl<'a> FileReader<'a> {
                 return Ok(Some(with_file(table.finish(&sheet), shared.file.digest.clone())));
             }
             drop(table);
-            (table, sheet) = TableReader::open(context, usage, &first, None, texts)?;
+            (table, sheet) = TableReader::open(context, source_file, &first, None, texts)?;
         }
         table.read(&mut sheet, 0)?;
         let (mut block, mut next, mut offset) = (Vec::new(), Vec::new(), sheet.content().len());
@@ -144,6 +154,9 @@ impl<'a> FileReader<'a> {
             offset += block.len();
             std::mem::swap(&mut block, &mut next);
         }
-        Ok(stamp.take().filter(|_| sheet.is_utf8()).map(|digest| with_file(table.finish(&sheet), digest)))
+        Ok(match stamp.take() {
+            Some(digest) if sheet.is_utf8() => Some(with_file(table.finish(&sheet), digest)),
+            _ => None,
+        })
     }
 }

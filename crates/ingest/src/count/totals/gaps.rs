@@ -8,7 +8,7 @@ use saylau_tally::election::Role;
 use saylau_tally::text::Id;
 
 use super::protocol::ProtocolBuilder;
-use super::stations::UsageReader;
+use super::stations::SourceFileReader;
 use crate::count::readers::source_rows::Origin;
 use crate::count::scope::{Located, Scope};
 
@@ -39,7 +39,7 @@ impl Gaps {
     /// Adds the protocol of a station.
     pub(super) fn add(
         &mut self,
-        reader: &UsageReader,
+        reader: &SourceFileReader,
         protocol: &ProtocolBuilder,
         located: &Located,
         accounts: &[(Account, u64)],

@@ -31,6 +31,7 @@ use saylau_sources::folder::{Bytes, ReadFile};
 use saylau_sources::row_rules::RowRules;
 use saylau_sources::sheet::Sheet;
 
+use self::stations::Extracts;
 use super::Input;
 use super::inputs::Inputs;
 use super::readers::source_rows::{Counted, SourceRows};
@@ -45,16 +46,16 @@ pub(crate) use super::stored_formats::layouts::read_strictly;
 
 /// The figures extracted from all described files.
 #[derive(Default)]
-pub(crate) struct Described {
+pub(crate) struct Totals {
     /// The interned names from all files.
     pub texts: Interner,
-    /// The data extracted from each usage of a described file, in usage order.
+    /// The data extracted from each source file of a described file, in source file order.
     pub extracts: Vec<Extract>,
-    /// The usage, file and reading of each extract. The readings have no protocols yet.
+    /// The source file, file and reading of each extract. The readings have no protocols yet.
     pub readings: Counted,
 }
 
-impl Described {
+impl Totals {
     /// Returns the distinct contest names in the rows, in order of first appearance.
     pub(crate) fn contest_names(&self) -> Vec<String> {
         let mut seen = BTreeSet::from([0]);
@@ -62,7 +63,7 @@ impl Described {
         named.filter(|contest| seen.insert(*contest)).map(|contest| self.texts.text(contest).to_owned()).collect()
     }
 
-    /// Adds the stations' protocols to `readings`, which is indexed by usage. Tables with and without a layout never
+    /// Adds the stations' protocols to `readings`, which is indexed by source file. Tables with and without a layout never
     /// contribute to the same protocol.
     pub(crate) fn build_protocols(
         self,
@@ -71,12 +72,12 @@ impl Described {
         files: &[ReadFile],
         readings: &mut [SourceRows],
     ) {
-        stations::build(scope, inputs, files, &self.texts, &self.extracts, readings);
+        stations::build(scope, inputs, files, Extracts { texts: &self.texts, extracts: &self.extracts }, readings);
         let mut strict = readings.iter_mut().filter_map(|reading| reading.extract.take()).map(|extract| *extract);
         let Some((first, mut texts)) = strict.next() else { return };
         let mut extracts = vec![first];
         extracts.extend(strict.map(|(extract, own)| extract.renumbered(&texts.merge(&own))));
-        stations::build(scope, inputs, files, &texts, &extracts, readings);
+        stations::build(scope, inputs, files, Extracts { texts: &texts, extracts: &extracts }, readings);
     }
 }
 
@@ -87,28 +88,23 @@ pub(crate) fn can_read_without_contests(source: &SourceSettings) -> bool {
 }
 
 /// Reads every file of totals whose source has no layout.
-pub(crate) fn read(
-    input: Input,
-    file: &ElectionFile,
-    settings: &Settings,
-    inputs: &Inputs,
-) -> Result<Described, Error> {
-    let (mut described, digests) = (Described::default(), input.files.digests_for(inputs.files.len()));
-    for (table, usages) in inputs.files.iter().zip(inputs.usage_ranges()) {
-        let mut reader = file::FileReader::new(input, table, digests, usages.len() > 1);
-        for usage in usages {
-            let source = &settings.sources[inputs.usages[usage].source];
+pub(crate) fn read(input: Input, file: &ElectionFile, settings: &Settings, inputs: &Inputs) -> Result<Totals, Error> {
+    let (mut totals, digests) = (Totals::default(), input.files.digests_for(inputs.files.len()));
+    for (table, source_files) in inputs.files.iter().zip(inputs.source_file_ranges()) {
+        let mut reader = file::FileReader::new(input, table, digests, source_files.len() > 1);
+        for source_file in source_files {
+            let source = &settings.sources[inputs.source_files[source_file].source];
             let Some(description) = source.layout.free_form() else { continue };
             let context = rows::Context { file, settings, source, description };
-            let (read, reading, extract) = reader.read(&context, usage, &mut described.texts)?;
+            let (read, reading, extract) = reader.read(&context, source_file, &mut totals.texts)?;
             if let Some(progress) = input.options.progress {
                 progress(read.length);
             }
-            described.extracts.push(extract);
-            described.readings.push((usage, read, reading));
+            totals.extracts.push(extract);
+            totals.readings.push((source_file, read, reading));
         }
     }
-    Ok(described)
+    Ok(totals)
 }
 
 /// Opens the text of a plain table with the column names that `source` uses.

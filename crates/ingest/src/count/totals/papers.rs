@@ -11,7 +11,7 @@ use saylau_tally::count::Account;
 use saylau_tally::election::{BallotOption, Constituency, Role};
 use saylau_tally::text::{Id, Text};
 
-use super::Described;
+use super::Totals;
 use super::rows::fixed_contest;
 use crate::count::inputs::Inputs;
 
@@ -28,15 +28,15 @@ pub(crate) fn fill_in_options(
     settings: &mut Settings,
     file: &ElectionFile,
     inputs: &Inputs,
-    described: &Described,
+    totals: &Totals,
 ) -> Result<(), Error> {
     if settings.contests.iter().all(|contest| !contest.options_as_found) {
         return Ok(());
     }
     let mut named: FxHashMap<ContestKey, Vec<(usize, usize)>> = FxHashMap::default();
-    for (extract_index, extract) in described.extracts.iter().enumerate() {
+    for (extract_index, extract) in totals.extracts.iter().enumerate() {
         for (place, choice) in extract.found.choices.iter().enumerate() {
-            let source = &settings.sources[inputs.usages[extract.usage].source];
+            let source = &settings.sources[inputs.source_files[extract.source_file].source];
             let key = fixed_contest(source).map_or(ContestKey::Text(choice.contest), ContestKey::Position);
             named.entry(key).or_default().push((extract_index, place));
         }
@@ -46,17 +46,13 @@ pub(crate) fn fill_in_options(
             continue;
         }
         let id = &settings.election.contests[contest].id;
-        let key = described
-            .texts
-            .lookup(id.as_str())
-            .map(ContestKey::Text)
-            .into_iter()
-            .chain([ContestKey::Position(contest)]);
+        let key =
+            totals.texts.lookup(id.as_str()).map(ContestKey::Text).into_iter().chain([ContestKey::Position(contest)]);
         let mut choices: Vec<(usize, usize)> = key.filter_map(|key| named.get(&key)).flatten().copied().collect();
         choices.sort_unstable();
-        let mut papers = collect_options(settings, inputs, described, contest, &choices);
+        let mut papers = collect_options(settings, inputs, totals, contest, &choices);
         // If rows were rejected, their findings already explain why no options were found.
-        if papers.values().all(Vec::is_empty) && described.extracts.iter().all(|extract| extract.rejected.is_empty()) {
+        if papers.values().all(Vec::is_empty) && totals.extracts.iter().all(|extract| extract.rejected.is_empty()) {
             return Err(
                 Error::new(ErrorKind::Setting, FILE, msg!("no-options-in-files", id)).help(msg!("hint-check-sources"))
             );
@@ -112,18 +108,18 @@ fn new_constituency((id, options): (Id, Vec<BallotOption>)) -> Constituency {
 fn collect_options(
     settings: &Settings,
     inputs: &Inputs,
-    Described { texts, extracts, .. }: &Described,
+    Totals { texts, extracts, .. }: &Totals,
     contest: usize,
     choices: &[(usize, usize)],
 ) -> BTreeMap<Id, Vec<BallotOption>> {
     let is_nationwide = settings.contests[contest].constituencies == Constituencies::Nation;
     let mut papers: BTreeMap<Id, Vec<BallotOption>> = BTreeMap::new();
     let (mut seen, mut listed) = (HashSet::new(), HashSet::new());
-    for (usage, named) in
-        choices.iter().map(|&(index, place)| (extracts[index].usage, &extracts[index].found.choices[place]))
+    for (source_file, named) in
+        choices.iter().map(|&(index, place)| (extracts[index].source_file, &extracts[index].found.choices[place]))
     {
-        let source = &settings.sources[inputs.usages[usage].source];
-        let Layout::Described(description) = &source.layout else { continue };
+        let source = &settings.sources[inputs.source_files[source_file].source];
+        let Layout::Totals(description) = &source.layout else { continue };
         let constituency = if is_nationwide { 0 } else { named.constituency };
         if !seen.insert((constituency, named.choice)) {
             continue;

@@ -47,7 +47,7 @@ fn matches_profile(
     let matching_sources =
         || settings.sources.iter().filter(|source| source.files.iter().any(|file| *file.get_ref() == file_name));
     for source in matching_sources() {
-        let Layout::Described(description) = &source.layout else { return None };
+        let Layout::Totals(description) = &source.layout else { return None };
         let mut read = |wanted: &OpenSettings, limit: u64| {
             let bytes =
                 opened.entry((wanted.clone(), limit)).or_insert_with(|| read_prefix(&file_name, path, wanted, limit));
@@ -86,7 +86,7 @@ fn read_prefix(name: &str, path: &InputPath, wanted: &OpenSettings, limit: u64) 
 
 /// Returns the columns that a source refers to by header text rather than by position.
 fn named_columns(source: &SourceSettings) -> Vec<&str> {
-    let Layout::Described(description) = &source.layout else { return Vec::new() };
+    let Layout::Totals(description) = &source.layout else { return Vec::new() };
     let contest: &[Spanned<ColumnName>] =
         if let ContestSelector::Columns(columns) = &source.contest { columns } else { &[] };
     let Description { keep, drop, total, choice, votes, parts, merged, figures, .. } = &**description;

@@ -9,7 +9,7 @@ use saylau_tally::count::Account;
 use saylau_tally::finding::Code;
 
 use super::packed::Figure;
-use super::stations::UsageReader;
+use super::stations::SourceFileReader;
 use crate::count::readers::source_rows::{Origin, is_placeholder};
 use crate::count::scope::{Located, Scope};
 
@@ -34,7 +34,7 @@ type CachedLine = Option<(usize, (usize, usize), ProtocolLine)>;
 
 /// Accumulates one station's protocol row by row; its buffers are reused for the next station.
 pub(super) struct ProtocolBuilder<'a> {
-    readers: &'a [UsageReader<'a>],
+    readers: &'a [SourceFileReader<'a>],
     lines: Vec<CachedLine>,
     votes: Vec<Option<EnteredFigure>>,
     accounts: BTreeMap<Account, EnteredFigure>,
@@ -49,7 +49,7 @@ pub(super) struct ProtocolBuilder<'a> {
 }
 
 impl<'a> ProtocolBuilder<'a> {
-    pub(super) fn new(readers: &'a [UsageReader<'a>]) -> Self {
+    pub(super) fn new(readers: &'a [SourceFileReader<'a>]) -> Self {
         Self {
             readers,
             lines: vec![None; readers.first().map_or(0, |reader| reader.texts.count())],
@@ -101,7 +101,7 @@ impl<'a> ProtocolBuilder<'a> {
     /// Returns the reported accounts. `adds_blank` adds the blank ballots to the invalid ones.
     pub(super) fn accounts(&self, adds_blank: bool) -> Vec<(Account, u64)> {
         let blank =
-            self.accounts.get(&Account::Blank).filter(|_| adds_blank).map_or(0, |entered| entered.figure.number);
+            if adds_blank { self.accounts.get(&Account::Blank).map_or(0, |entered| entered.figure.number) } else { 0 };
         let addend = |account: &Account| if *account == Account::Invalid { blank } else { 0 };
         let reported = self.accounts.iter().filter(|(_, entered)| !entered.figure.is_unreported);
         reported.map(|(account, entered)| (*account, entered.figure.number.saturating_add(addend(account)))).collect()
@@ -118,7 +118,10 @@ impl<'a> ProtocolBuilder<'a> {
             return Some(Reason::new(Code::ProtocolWithoutFigures).text("station", located.station.as_str()));
         }
         let as_found = scope.settings.contests[located.contest].options_as_found;
-        let missing = self.votes.iter().position(Option::is_none).filter(|_| !as_found && !self.empty_is_zero)?;
+        if as_found || self.empty_is_zero {
+            return None;
+        }
+        let missing = self.votes.iter().position(Option::is_none)?;
         Some(
             Reason::new(Code::CellEmpty)
                 .text("column", scope.ballot_paper(located.contest, located.ballot)[missing].id.as_str()),
@@ -289,7 +292,10 @@ impl<'a> ProtocolBuilder<'a> {
         let another_spelling = matches!(line, ProtocolLine::Account(_)) && first.choice != new.choice && !new.repeats;
         let is_part = first.part != new.part || another_spelling;
         let key = (line, new.choice, new.part);
-        let number = first.number.checked_add(new.number).filter(|_| is_part && self.added.insert(key)).ok_or(row)?;
+        let number = match first.number.checked_add(new.number) {
+            Some(sum) if is_part && self.added.insert(key) => sum,
+            _ => return Err(row),
+        };
         let figure = Figure { number, is_unreported: first.is_unreported || new.is_unreported, ..first };
         self.enter(line, EnteredFigure { figure, row });
         Ok(())

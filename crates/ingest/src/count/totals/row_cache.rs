@@ -5,7 +5,7 @@ use rustc_hash::FxHashMap;
 use saylau_sources::cells::cell_span;
 use saylau_sources::sheet::{RowPlace, Sheet};
 
-use super::columns::DescribedColumns;
+use super::columns::TotalsColumns;
 use super::packed::Figure;
 use crate::count::readers::unused::{CellKind, UnusedTracker};
 
@@ -61,7 +61,7 @@ pub(super) struct RowCache {
 impl RowCache {
     /// Creates an empty cache. Returns `None` if rows have several figures, do not start with their place columns, or
     /// use the votes cell for anything other than a number.
-    pub(super) fn new(columns: &DescribedColumns, delimiter: u8) -> Option<Self> {
+    pub(super) fn new(columns: &TotalsColumns, delimiter: u8) -> Option<Self> {
         let ([group], []) = (&columns.groups[..], &columns.sums[..]) else { return None };
         let ([votes], place) = (&group.votes[..], columns.place.last()) else { return None };
         let is_supported = group.choice.iter().chain(&columns.parts).chain([votes]).all(|column| *column > place)

@@ -15,7 +15,7 @@ use saylau_tally::finding::Code;
 use saylau_tally::text::Id;
 
 use super::code_cache::CodeCache;
-use super::columns::{ChoiceColumns, DescribedColumns, PlaceColumns, SummedColumns, columns, first_column};
+use super::columns::{ChoiceColumns, PlaceColumns, SummedColumns, TotalsColumns, columns, first_column};
 use super::interner::Interner;
 use super::packed::{Figure, PackedRows, PlaceKey};
 use super::row_cache::RowCache;
@@ -43,7 +43,7 @@ pub(crate) struct Rejection {
 }
 
 /// A row that cannot be counted, with its location and its text.
-pub(crate) struct RejectedRow {
+pub(crate) struct RejectedFigures {
     pub location: RowPlace,
     pub cell: CellPlace,
     pub rejection: Rejection,
@@ -53,7 +53,7 @@ pub(crate) struct RejectedRow {
 /// The rows extracted from one described file for one source.
 #[derive(Default)]
 pub(crate) struct Extract {
-    pub(super) usage: usize,
+    pub(super) source_file: usize,
     pub(super) columns: PlaceColumns,
     /// The first column that names a choice, if any does.
     pub(super) choice_column: Option<usize>,
@@ -62,7 +62,7 @@ pub(crate) struct Extract {
     pub found: PackedRows,
     /// The total and subtotal rows.
     pub(super) totals: PackedRows,
-    pub rejected: Vec<RejectedRow>,
+    pub rejected: Vec<RejectedFigures>,
     /// The rows in `found` whose figure is unreadable. Faults of their place or choice are reported first.
     pub unreadable: BTreeMap<RowPlace, Reason>,
     /// The cells that are not whole numbers and count as zero until they are corrected.
@@ -87,7 +87,7 @@ impl Extract {
                 &[Figure { choice: id(figure.choice), part: id(figure.part), ..*figure }],
             );
         });
-        for RejectedRow { rejection, .. } in &mut self.rejected {
+        for RejectedFigures { rejection, .. } in &mut self.rejected {
             rejection.place = rejection.place.map(renumber);
         }
         self
@@ -117,7 +117,7 @@ pub(crate) enum RowOutcome {
 /// Reads the rows of one described table and accumulates their figures.
 pub(crate) struct TableReader<'a> {
     pub context: &'a Context<'a>,
-    pub columns: DescribedColumns,
+    pub columns: TotalsColumns,
     strict: Option<&'a StrictRules<'a>>,
     reshaped: Option<&'a Reshaped>,
     pub texts: &'a mut Interner,
@@ -138,13 +138,13 @@ impl<'a> TableReader<'a> {
     /// Opens the file of a source without a layout.
     pub(super) fn open(
         context: &'a Context<'a>,
-        usage: usize,
+        source_file: usize,
         bytes: &'a Bytes,
         reshaped: Option<&'a Reshaped>,
         texts: &'a mut Interner,
     ) -> Result<(Self, Sheet<'a>), Error> {
         let sheet = shape::open(context, bytes, reshaped)?;
-        let mut table = Self::new(context, usage, &sheet, None, texts)?;
+        let mut table = Self::new(context, source_file, &sheet, None, texts)?;
         table.row_cache.take_if(|_| reshaped.is_some());
         let sheet = sheet.with_merged(table.merged.clone());
         Ok((Self { reshaped, ..table }, sheet))
@@ -153,7 +153,7 @@ impl<'a> TableReader<'a> {
     /// Creates a reader for rows under the header of `sheet`.
     pub(crate) fn new(
         context: &'a Context<'a>,
-        usage: usize,
+        source_file: usize,
         sheet: &Sheet,
         strict: Option<&'a StrictRules<'a>>,
         texts: &'a mut Interner,
@@ -172,9 +172,9 @@ impl<'a> TableReader<'a> {
         let is_filtered = !columns.keep.is_empty() || !source.only.is_empty() || source.skips_other_contests;
         let (mapping, selected) = (Some(Arc::new(mapping)), is_filtered.then(Selected::default));
         Ok(Self {
-            row_cache: RowCache::new(&columns, source.opening.delimiter).filter(|_| is_plain),
+            row_cache: if is_plain { RowCache::new(&columns, source.opening.delimiter) } else { None },
             unused: UnusedTracker::new(sheet, &[columns.used().as_slice(), &merged, &columns.not_votes].concat()),
-            reading: SourceRows { usage, mapping, selected, ..SourceRows::default() },
+            reading: SourceRows { source_file, mapping, selected, ..SourceRows::default() },
             extract: Extract::default(),
             merged,
             previous: PlaceKey::default(),
@@ -224,7 +224,7 @@ impl<'a> TableReader<'a> {
                         (cell.place.line, cell.place.column) = (in_file(location).line, None);
                     }
                     let text = sheet.text(location);
-                    self.extract.rejected.push(RejectedRow { location: in_file(location), cell, rejection, text });
+                    self.extract.rejected.push(RejectedFigures { location: in_file(location), cell, rejection, text });
                 }
                 RowOutcome::Done => {}
             }
@@ -258,7 +258,7 @@ impl<'a> TableReader<'a> {
             next = range.end;
             for index in range {
                 let location = table.place(index);
-                let known = known.as_mut().filter(|_| table.widths().index_at(index) == width);
+                let known = if table.widths().index_at(index) == width { known.as_mut() } else { None };
                 if let Some((place, figure)) = known.as_ref().and_then(|known| known.lookup(index, &mut self.unused)) {
                     self.extract.found.push(location, place, &[figure]);
                     record_selection(&mut self.reading.selected, true, 1);
@@ -329,7 +329,7 @@ impl<'a> TableReader<'a> {
                 Err((None, Reason::at(Code::CellEmpty, columns.place.station[0])))
             }
             None => {
-                let version = source.versions.as_ref().zip(columns.place.version).filter(|_| !is_total);
+                let version = if is_total { None } else { source.versions.as_ref().zip(columns.place.version) };
                 let result = version
                     .map_or(Ok(()), |(settings, column)| parse_version(settings, row, column).map(drop))
                     .and_then(|()| {
@@ -337,9 +337,7 @@ impl<'a> TableReader<'a> {
                             row,
                             is_total && source.ballots.flags.checks_total_rows,
                             texts,
-                            name,
-                            figures,
-                            &mut pending,
+                            RowBuffers { name, figures, pending: &mut pending },
                         )
                     });
                 result.map_err(|reason| ((!is_total).then_some(place), reason))
@@ -359,7 +357,7 @@ impl<'a> TableReader<'a> {
                     self.extract.pending.push((location, place, figure, reason));
                 }
                 if columns.groups.is_empty() {
-                    assess_unused(self.context, texts, &mut self.unused, row, place, figures);
+                    assess_unused(self.context, texts, &mut self.unused, ReadRow { row, place, figures });
                 }
                 RowOutcome::Counted(place)
             }
@@ -383,10 +381,10 @@ impl<'a> TableReader<'a> {
         let Self { columns, unused, mut reading, extract, .. } = self;
         reading.rows = extract.found.rows + (extract.rejected.len() + reading.protocols.len()) as u64;
         reading.unused = Some(unused.columns(sheet));
-        let (usage, choice_column) = (reading.usage, columns.groups.first().map(|group| group.choice[0]));
+        let (source_file, choice_column) = (reading.source_file, columns.groups.first().map(|group| group.choice[0]));
         let used = BTreeSet::from_iter(columns.used());
         let has_other_columns = (0..sheet.headers().len()).any(|column| !used.contains(&column));
-        (reading, Extract { usage, has_other_columns, columns: columns.place, choice_column, ..extract })
+        (reading, Extract { source_file, has_other_columns, columns: columns.place, choice_column, ..extract })
     }
 }
 
@@ -413,15 +411,16 @@ fn has_used_cells(row: &Row, used: usize) -> bool {
         }
 }
 
-/// Feeds a station's row to the heuristic that detects unused columns which may contain votes.
-fn assess_unused(
-    cx: &Context,
-    texts: &Interner,
-    unused: &mut UnusedTracker,
-    row: &Row,
+/// A row with what was read from it.
+#[derive(Clone, Copy)]
+struct ReadRow<'a> {
+    row: &'a Row<'a>,
     place: PlaceKey,
-    figures: &[Figure],
-) {
+    figures: &'a [Figure],
+}
+
+/// Feeds a station's row to the heuristic that detects unused columns which may contain votes.
+fn assess_unused(cx: &Context, texts: &Interner, unused: &mut UnusedTracker, ReadRow { row, place, figures }: ReadRow) {
     let contest = fixed_contest(cx.source).or_else(|| find_contest(cx.settings, texts.text(place.contest)));
     let constituency = Id::new(texts.text(place.constituency)).unwrap_or_else(|_| Id::nation());
     let (mut votes, mut accounts) = (0_u64, Vec::new());
@@ -454,7 +453,14 @@ pub(crate) fn matches_any_pattern(cell: &str, texts: &[String], joins_lines: boo
     })
 }
 
-impl DescribedColumns {
+/// The buffers that the figures of a row are read into.
+struct RowBuffers<'a> {
+    name: &'a mut String,
+    figures: &'a mut Vec<Figure>,
+    pending: &'a mut Option<Vec<(Figure, Reason)>>,
+}
+
+impl TotalsColumns {
     /// Interns a row's contest, constituency, region, version and station; the station is 0 if the row names none.
     pub(crate) fn place(&self, row: &Row, previous: PlaceKey, texts: &mut Interner, name: &mut String) -> PlaceKey {
         let PlaceColumns { contest, station, region, constituency, version } = &self.place;
@@ -480,9 +486,7 @@ impl DescribedColumns {
         row: &Row,
         is_total: bool,
         texts: &mut Interner,
-        name: &mut String,
-        figures: &mut Vec<Figure>,
-        pending: &mut Option<Vec<(Figure, Reason)>>,
+        RowBuffers { name, figures, pending }: RowBuffers,
     ) -> Result<(), Reason> {
         // A correction cannot tell apart the cells of a sum. A repeated figure is left out, since zero would conflict
         // with the station's other rows.

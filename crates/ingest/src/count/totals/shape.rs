@@ -40,7 +40,9 @@ pub(super) fn open<'b>(
     }
     let mut headers = build_headers(open()?, description)?;
     let mut sheet = open()?;
-    while let Some(row) = sheet.next_row()?.filter(|_| source.ballots.flags.reads_unnamed_columns) {
+    while let Some(row) = sheet.next_row()?
+        && source.ballots.flags.reads_unnamed_columns
+    {
         if row.place.line > description.header.last {
             headers.resize(row.cells.len().max(headers.len()), String::new());
             break;

@@ -7,7 +7,7 @@ use saylau_sources::coded::CodedFile;
 use saylau_sources::row_rules::Cells;
 use saylau_sources::sheet::{RowPlace, Sheet, text};
 
-use super::columns::DescribedColumns;
+use super::columns::TotalsColumns;
 use super::rows::matches_any_pattern;
 use crate::count::row_set::RowSet;
 
@@ -41,7 +41,7 @@ impl SharedTable {
     pub(super) fn rows_to_read(
         &mut self,
         sheet: &mut Sheet,
-        columns: &DescribedColumns,
+        columns: &TotalsColumns,
         (form, joins_lines): (Cells, bool),
     ) -> Option<RowSet> {
         let file = Arc::clone(&self.file);

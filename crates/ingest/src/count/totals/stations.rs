@@ -13,43 +13,51 @@ use saylau_tally::correction::Corrected;
 use saylau_tally::count::{Account, Count, StationCount};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use super::gaps::Gaps;
 use super::packed::{Figure, PlaceKey};
 use super::protocol::{ProtocolBuilder, ProtocolLine};
-use super::rows::{Extract, RejectedRow, Rejection, fixed_contest};
+use super::rows::{Extract, RejectedFigures, Rejection, fixed_contest};
 use super::{Interner, total_rows};
-use crate::count::assemble::{SourceGroup, StationEntry, Usage, place, set_aside, station_finding};
+use crate::count::assemble::{SourceFile, SourceGroup, StationEntry, place, set_aside, station_finding};
 use crate::count::corrections::UnreadableCell;
 use crate::count::inputs::Inputs;
 use crate::count::loaded::StationRows;
-use crate::count::readers::source_rows::{CellPlace, Origin, Protocol, SetAsideRow, SourceRows, not_on_ballot};
+use crate::count::readers::source_rows::{
+    CellPlace, Origin, Protocol, RejectedAt, RejectedRow, SourceRows, not_on_ballot,
+};
 use crate::count::readers::versions::select_version;
 use crate::count::scope::{Located, PlaceCells, Scope};
 
-/// Builds the station protocols from `extracts` and adds them to `readings`, which is indexed by usage.
+/// The figures of all files, with the texts that their codes stand for.
+#[derive(Clone, Copy)]
+pub(super) struct Extracts<'a> {
+    pub texts: &'a Interner,
+    pub extracts: &'a [Extract],
+}
+
+/// Builds the station protocols from `extracts` and adds them to `readings`, which is indexed by source file.
 pub(super) fn build(
     scope: &Scope,
     inputs: &Inputs,
     files: &[ReadFile],
-    texts: &Interner,
-    extracts: &[Extract],
+    Extracts { texts, extracts }: Extracts,
     readings: &mut [SourceRows],
 ) {
     let mut groups: BTreeMap<SourceGroup, Vec<Vec<StationRun>>> = BTreeMap::new();
     let mut readers = Vec::new();
     for figures in extracts {
-        let Usage { file, source: source_index } = inputs.usages[figures.usage];
+        let SourceFile { file, source: source_index } = inputs.source_files[figures.source_file];
         let source = &scope.settings.sources[source_index];
-        let Layout::Described(description) = &source.layout else { continue };
-        let (bytes, sheet) = (files[file].bytes.as_ref().filter(|_| description.is_strict()), OnceCell::new());
+        let Layout::Totals(description) = &source.layout else { continue };
+        let (bytes, sheet) = (if description.is_strict() { files[file].bytes.as_ref() } else { None }, OnceCell::new());
         let fixed_contest = fixed_contest(source);
-        let reader = UsageReader { scope, inputs, texts, source, description, figures, fixed_contest, bytes, sheet };
+        let reader =
+            SourceFileReader { scope, inputs, texts, source, description, figures, fixed_contest, bytes, sheet };
         let group = SourceGroup::new(scope, source_index);
         let contests = groups.entry(group).or_insert_with(|| vec![Vec::new(); scope.settings.contests.len()]);
-        reader.distribute(readers.len(), contests, &mut readings[figures.usage]);
+        reader.distribute(readers.len(), contests, &mut readings[figures.source_file]);
         readers.push(reader);
     }
     let has_layout = |source: &SourceSettings| source.purpose != Purpose::Check && source.layout.free_form().is_none();
@@ -57,34 +65,34 @@ pub(super) fn build(
         scope,
         readers: &readers,
         readings,
-        only_described: !scope.settings.sources.iter().any(|source| has_layout(source) || source.versions.is_some()),
+        only_totals: !scope.settings.sources.iter().any(|source| has_layout(source) || source.versions.is_some()),
         builder: ProtocolBuilder::new(&readers),
         spare: None,
         figures: Vec::new(),
         location_cache: FxHashMap::default(),
         ids: vec![None; texts.count()],
-        aside: Vec::new(),
+        rejected: Vec::new(),
     };
     for (contest, runs) in groups.into_values().flat_map(|contests| contests.into_iter().enumerate()) {
         stations.build_contest(contest, runs);
     }
-    let aside = stations.aside;
+    let rejected = stations.rejected;
     for reader in &readers {
-        let reading = &mut readings[reader.figures.usage];
-        if reading.aside.is_empty() {
+        let reading = &mut readings[reader.figures.source_file];
+        if reading.rejected.is_empty() {
             reader.compare_totals(reading);
         }
     }
-    for row in aside {
-        readings[row.origin.usage].aside.push(row);
+    for row in rejected {
+        readings[row.origin.source_file].rejected.push(row);
     }
     for reader in readers.iter().filter(|reader| !reader.figures.pending.is_empty()) {
-        reader.add_unreadable_cells(&mut readings[reader.figures.usage]);
+        reader.add_unreadable_cells(&mut readings[reader.figures.source_file]);
     }
 }
 
-/// The rows extracted for one usage, with the settings and interner needed to interpret them.
-pub(super) struct UsageReader<'a> {
+/// The rows extracted for one source file, with the settings and interner needed to interpret them.
+pub(super) struct SourceFileReader<'a> {
     pub scope: &'a Scope<'a>,
     inputs: &'a Inputs,
     pub texts: &'a Interner,
@@ -98,7 +106,7 @@ pub(super) struct UsageReader<'a> {
     sheet: OnceCell<Option<Box<Sheet<'a>>>>,
 }
 
-impl UsageReader<'_> {
+impl SourceFileReader<'_> {
     /// Appends this file's runs and rejected rows to the list of their contest. `index` is the index of this reader.
     fn distribute(&self, index: usize, contests: &mut [Vec<StationRun>], reading: &mut SourceRows) {
         let Extract { found, rejected, .. } = self.figures;
@@ -116,12 +124,19 @@ impl UsageReader<'_> {
                 Err(reason) => self.reject_run(reading, run, reason),
             }
         }
-        for (RejectedRow { location, cell, rejection, text }, run) in rejected.iter().zip(found.runs.len()..) {
+        for (RejectedFigures { location, cell, rejection, text }, run) in rejected.iter().zip(found.runs.len()..) {
             let Rejection { place, reason } = rejection;
             let about = place.map_or_default(|place| self.subject(place));
-            reading.reject_at(self.scope, cell.clone(), *location, about, reason, Some(text.clone()));
+            reading.reject_at(
+                self.scope,
+                RejectedAt { cell: cell.clone(), place: *location },
+                about,
+                reason,
+                Some(text.clone()),
+            );
             // Without a layout, the other rows of the station are rejected too.
-            if let Some(place) = place.filter(|_| !self.description.is_strict())
+            if let Some(place) = *place
+                && !self.description.is_strict()
                 && let Ok(contest) = self.contest(place)
             {
                 contests[contest].push(station_run(place, run));
@@ -183,10 +198,10 @@ impl UsageReader<'_> {
         let location = if let Some(sheet) = self.sheet.get_or_init(|| open().map(Box::new)) {
             CellPlace::new(sheet, row, reason.column)
         } else {
-            let place = Place { file: self.inputs.path(reading.usage).to_owned(), line: row.line, column: None };
+            let place = Place { file: self.inputs.path(reading.source_file).to_owned(), line: row.line, column: None };
             CellPlace { place, column: None, sheet_cell: None }
         };
-        reading.reject_at(self.scope, location, row, self.subject(place), reason, None);
+        reading.reject_at(self.scope, RejectedAt { cell: location, place: row }, self.subject(place), reason, None);
     }
 
     /// Returns the contest and the station's name of a place, as far as they are known.
@@ -195,7 +210,7 @@ impl UsageReader<'_> {
     }
 
     pub(super) fn format_location(&self, origin: Origin) -> String {
-        format!("{}:{}", self.inputs.path(origin.usage), origin.place.line)
+        format!("{}:{}", self.inputs.path(origin.source_file), origin.place.line)
     }
 
     /// Returns the version that has this interned name, or else the version of the whole source.
@@ -225,10 +240,10 @@ impl UsageReader<'_> {
 
     /// Reports total rows that do not match the counted rows.
     fn compare_totals(&self, reading: &mut SourceRows) {
-        let (usage, is_nested) = (self.figures.usage, self.source.ballots.flags.checks_total_rows);
+        let (source_file, is_nested) = (self.figures.source_file, self.source.ballots.flags.checks_total_rows);
         for total in total_rows::mismatches(self.figures, self.description, self.texts, is_nested, &self.superseded()) {
             let saturate = |number: u128| u64::try_from(number).unwrap_or(u64::MAX);
-            let place = Place { file: self.inputs.path(usage).to_owned(), line: total.line, column: None };
+            let place = Place { file: self.inputs.path(source_file).to_owned(), line: total.line, column: None };
             let mut finding = Finding::new(Code::TotalNotOfRows, Severity::Blocking)
                 .at(place)
                 .with("option", Value::Text(total.name.to_owned()))
@@ -248,8 +263,8 @@ impl UsageReader<'_> {
 
     /// Records the unreadable cells of the counted rows. Rows that were set aside have findings of their own.
     fn add_unreadable_cells(&self, reading: &mut SourceRows) {
-        let aside: BTreeSet<RowPlace> = reading.aside.iter().map(|row| row.origin.place).collect();
-        for (row, place, figure, reason) in self.figures.pending.iter().filter(|(row, ..)| !aside.contains(row)) {
+        let rejected: BTreeSet<RowPlace> = reading.rejected.iter().map(|row| row.origin.place).collect();
+        for (row, place, figure, reason) in self.figures.pending.iter().filter(|(row, ..)| !rejected.contains(row)) {
             let Ok(Located { contest, station, .. }) = self.locate(*place) else { continue };
             let finding = station_finding(self.scope, self.inputs, reading.origin(*row), (contest, &station), reason);
             let name = self.figure_name(*place, figure.choice);
@@ -274,7 +289,7 @@ impl UsageReader<'_> {
 struct StationRun {
     station: u32,
     version: Option<Rank>,
-    /// The index of the file's [`UsageReader`].
+    /// The index of the file's [`SourceFileReader`].
     reader_index: u32,
     /// The index of the run. Rejected rows are numbered after the last run.
     run: usize,
@@ -283,11 +298,11 @@ struct StationRun {
 /// Builds the protocols of all stations, one contest at a time.
 struct StationAssembler<'a, 'r> {
     scope: &'a Scope<'a>,
-    readers: &'a [UsageReader<'a>],
+    readers: &'a [SourceFileReader<'a>],
     readings: &'r mut [SourceRows],
     /// Whether all counted sources are described tables without versions. If so, each station has only one protocol,
     /// so a protocol's row locations need not be kept.
-    only_described: bool,
+    only_totals: bool,
     builder: ProtocolBuilder<'a>,
     /// The builder for a station's rows in further files.
     spare: Option<ProtocolBuilder<'a>>,
@@ -297,14 +312,14 @@ struct StationAssembler<'a, 'r> {
     /// Cache of station identifiers, indexed by interned id.
     ids: Vec<Option<Id>>,
     /// The rows of incomplete protocols.
-    aside: Vec<SetAsideRow>,
+    rejected: Vec<RejectedRow>,
 }
 
 impl StationAssembler<'_, '_> {
     /// Builds the protocol of each station of a contest and stores it in the readings.
     fn build_contest(&mut self, contest: usize, mut runs: Vec<StationRun>) {
         // The runs are usually sorted already.
-        runs.compact_sort_by_key(|run| (run.station, run.version));
+        runs.sort_by_key(|run| (run.station, run.version));
         let stations =
             || runs.chunk_by(|previous, next| (previous.station, previous.version) == (next.station, next.version));
         let mut entries = Vec::with_capacity(stations().count());
@@ -320,7 +335,7 @@ impl StationAssembler<'_, '_> {
                 if self.builder.error_code.is_none() {
                     self.report(origin, &located, &reason);
                 }
-                self.aside.extend(set_aside(&self.builder.rows, (located.contest, &located.station), reason.code));
+                self.rejected.extend(set_aside(&self.builder.rows, (located.contest, &located.station), reason.code));
                 continue;
             }
             // In a long table, a choice with no votes often has no row, so this needs no warning.
@@ -336,17 +351,17 @@ impl StationAssembler<'_, '_> {
                 gaps.add(reader, &self.builder, &located, &accounts);
             }
             if reader.figures.has_other_columns {
-                self.readings[origin.usage].station_rows.push(station_rows(
+                self.readings[origin.source_file].station_rows.push(station_rows(
                     &self.builder,
                     &located,
                     &accounts,
-                    origin.usage,
+                    origin.source_file,
                 ));
             }
             self.builder.rows.sort_unstable();
-            if self.only_described && !description.is_strict() {
-                for rows in self.builder.rows.chunk_by(|previous, next| previous.usage == next.usage) {
-                    *self.readings[rows[0].usage].rows_counted.get_or_insert(0) += rows.len() as u64;
+            if self.only_totals && !description.is_strict() {
+                for rows in self.builder.rows.chunk_by(|previous, next| previous.source_file == next.source_file) {
+                    *self.readings[rows[0].source_file].rows_counted.get_or_insert(0) += rows.len() as u64;
                 }
                 let Located { station, region, constituency, .. } = located;
                 let count = StationCount { station, region, constituency, count: Count::of_station(votes, accounts) };
@@ -356,12 +371,12 @@ impl StationAssembler<'_, '_> {
                 let version =
                     reader.figures.found.runs.get(runs[0].run).and_then(|run| reader.version(run.place.version));
                 let protocol = Protocol { origin, extra_rows, located, version, votes, accounts };
-                self.readings[origin.usage].protocols.push(protocol);
+                self.readings[origin.source_file].protocols.push(protocol);
             }
         }
         for (origin, station, name) in gaps.finish(self.scope, contest) {
             let reason = Reason::new(Code::CellEmpty).text("column", name);
-            self.readings[origin.usage].findings.push(station_finding(
+            self.readings[origin.source_file].findings.push(station_finding(
                 self.scope,
                 self.readers[0].inputs,
                 origin,
@@ -377,10 +392,12 @@ impl StationAssembler<'_, '_> {
                 .about(self.scope.contest_id(contest))
                 .with("option", self.scope.ballot_paper(contest, ballot)[option].id.clone())
                 .with("stations", stations);
-            self.readings[first.usage].findings.push(finding);
+            self.readings[first.source_file].findings.push(finding);
         }
         if !entries.is_empty() {
-            self.readings[self.readers[runs[0].reader_index as usize].figures.usage].stations.insert(contest, entries);
+            self.readings[self.readers[runs[0].reader_index as usize].figures.source_file]
+                .stations
+                .insert(contest, entries);
         }
     }
 
@@ -403,7 +420,7 @@ impl StationAssembler<'_, '_> {
             };
             for (reason, rows) in rejected.iter().filter(|(_, rows)| !rows.is_empty()) {
                 self.report(rows[0], &located, reason);
-                self.aside.extend(set_aside(rows, (located.contest, &located.station), reason.code));
+                self.rejected.extend(set_aside(rows, (located.contest, &located.station), reason.code));
             }
             self.spare = Some(later);
         }
@@ -421,13 +438,13 @@ impl StationAssembler<'_, '_> {
         for run in runs {
             let mut rows = reader.figures.found.run_rows(run.run);
             while let Some(place) = rows.next(&mut self.figures) {
-                let (origin, figure) = (Origin { usage: reader.figures.usage, place }, self.figures[0]);
+                let (origin, figure) = (Origin { source_file: reader.figures.source_file, place }, self.figures[0]);
                 if accepted.binary_search(&origin).is_ok() {
                     found.extend(reader.resolve_choice(located, figure.choice).map(|line| (line, figure, origin)));
                 }
             }
         }
-        found.compact_sort_by_key(|(line, ..)| *line);
+        found.sort_by_key(|(line, ..)| *line);
         found
     }
 
@@ -436,7 +453,7 @@ impl StationAssembler<'_, '_> {
         let mut first: Option<(Located, (usize, PlaceKey))> = None;
         for &StationRun { reader_index, run, .. } in runs {
             let (index, reader) = (reader_index as usize, &self.readers[reader_index as usize]);
-            let Extract { usage, found, rejected, .. } = reader.figures;
+            let Extract { source_file, found, rejected, .. } = reader.figures;
             let rejected = run.checked_sub(found.runs.len()).map(|location| &rejected[location].rejection);
             let place = rejected.and_then(|row| row.place).unwrap_or_else(|| found.runs[run].place);
             let located = match &mut first {
@@ -455,7 +472,7 @@ impl StationAssembler<'_, '_> {
                 Ok(located) => located,
                 Err(reason) => {
                     if rejected.is_none() {
-                        reader.reject_run(&mut self.readings[*usage], run, &reason);
+                        reader.reject_run(&mut self.readings[*source_file], run, &reason);
                     }
                     continue;
                 }
@@ -466,10 +483,13 @@ impl StationAssembler<'_, '_> {
             }
             let mut rows = found.run_rows(run);
             while let Some(location) = rows.next(&mut self.figures) {
-                if let Err(reason) =
-                    self.builder.add_row(index, located, &self.figures, Origin { usage: *usage, place: location })
-                {
-                    reader.reject(&mut self.readings[*usage], location, place, &reason);
+                if let Err(reason) = self.builder.add_row(
+                    index,
+                    located,
+                    &self.figures,
+                    Origin { source_file: *source_file, place: location },
+                ) {
+                    reader.reject(&mut self.readings[*source_file], location, place, &reason);
                 }
             }
         }
@@ -504,7 +524,7 @@ impl StationAssembler<'_, '_> {
     fn report(&mut self, first: Origin, located: &Located, reason: &Reason) {
         let finding =
             station_finding(self.scope, self.readers[0].inputs, first, (located.contest, &located.station), reason);
-        self.readings[first.usage].findings.push(finding);
+        self.readings[first.source_file].findings.push(finding);
     }
 }
 
@@ -522,17 +542,17 @@ fn location_conflict(first: &Located, later: &Located) -> Option<Reason> {
     }
 }
 
-/// Returns the lines of one usage that have the votes of a station.
+/// Returns the lines of one source file that have the votes of a station.
 fn station_rows(
     protocol: &ProtocolBuilder,
     located: &Located,
     accounts: &[(Account, u64)],
-    usage: usize,
+    source_file: usize,
 ) -> StationRows {
     let account = |wanted| accounts.iter().find(|(own, _)| *own == wanted).map_or(0, |(_, figure)| u128::from(*figure));
     let invalid = account(Account::Invalid).max(account(Account::Blank) + account(Account::Overvoted));
     let votes: u128 = protocol.options().flatten().map(|(figure, _)| u128::from(figure.number)).sum();
-    let rows = protocol.options().flatten().filter(|(_, row)| row.usage == usage);
+    let rows = protocol.options().flatten().filter(|(_, row)| row.source_file == source_file);
     let mut lines: Vec<u64> = rows.map(|(_, row)| row.place.line).collect();
     lines.dedup();
     StationRows { station: located.station.clone(), lines, ballots: votes + invalid }

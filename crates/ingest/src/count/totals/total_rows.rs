@@ -8,7 +8,6 @@ use saylau_sources::sheet::RowPlace;
 use saylau_tally::correction::{Corrected, Correction};
 use saylau_tally::count::Account;
 use saylau_tally::finding::Finding;
-use saylau_tally::sort::CompactSort;
 use saylau_tally::text::Id;
 
 use super::packed::{Figure, PlaceKey};
@@ -193,7 +192,7 @@ fn first_mismatch(totals: &[Entry], rows: Vec<Entry>) -> Option<(Entry, u128)> {
 /// all `rows`, of the total's region, and of the rows between it and any other total.
 fn unmatched(totals: &[Entry], mut rows: Vec<Entry>) -> impl Iterator<Item = (Entry, u128)> {
     let all = sum(&rows);
-    rows.compact_sort_by_key(|row| row.line);
+    rows.sort_by_key(|row| row.line);
     let (mut regions, mut running) = (FxHashMap::<u32, u128>::default(), vec![0]);
     for row in &rows {
         *regions.entry(row.place.region).or_default() += row.number;

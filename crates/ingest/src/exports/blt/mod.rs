@@ -149,8 +149,8 @@ impl<'a> Body<'a> {
             last = first;
         };
         // If most entries take one line, an entry that spans lines has lost its 0 and swallowed the next.
-        if let Some(first) =
-            broken.first().filter(|_| 2 * broken.len() <= entries.len() || (end.is_none() && entries.len() == 1))
+        if let Some(first) = broken.first()
+            && (2 * broken.len() <= entries.len() || (end.is_none() && entries.len() == 1))
         {
             return Err((*first, msg!("blt-line-unterminated"), msg!("hint-blt-ballot-line")));
         }
@@ -166,12 +166,15 @@ impl<'a> Body<'a> {
             let words: Vec<&str> = Tokens::new(line.text).map(|word| word.text).collect();
             matches!(words[..], [first, .., "0"] if is_number(first) || first.starts_with('('))
         };
-        if let Some(line) = lines.iter().find(is_ballot).filter(|_| sink.flags().validates_blt) {
+        if let Some(line) = lines.iter().find(is_ballot)
+            && sink.flags().validates_blt
+        {
             return Err((*line, msg!("blt-ballots-after-end"), msg!("hint-blt-early-end")));
         }
         let help = || msg!("hint-blt-names");
         let lines: Vec<&str> = lines.iter().map(|line| line.text).collect();
-        let lines = names::in_single_quotes(&lines).filter(|_| sink.flags().reads_single_quotes).unwrap_or(lines);
+        let lines =
+            if sink.flags().reads_single_quotes { names::in_single_quotes(&lines).unwrap_or(lines) } else { lines };
         let Some(names) = names::parse(&lines, candidates, sink.flags().validates_blt) else {
             return Err((self.end, msg!("blt-name-ambiguous"), help()));
         };

@@ -157,7 +157,7 @@ fn evaluate_position(
 
 /// The rank of a mark. In a ranked contest without an explicit `Rank`, the mark's `Position` is its rank.
 fn rank_of(selection: &RecordedSelection, position: &SelectionPosition, ranked: bool) -> Result<u64, Reason> {
-    let place = position.position.as_ref().filter(|_| ranked);
+    let place = if ranked { position.position.as_ref() } else { None };
     match position.rank.as_ref().or(selection.rank.as_ref()).or(place) {
         Some(rank) => rank.parse().map_err(|_| unknown_mark(rank)),
         None if ranked => Err(Reason::new(Code::NotAdjudicated)),

@@ -3,6 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::rc::Rc;
 
+use saylau_tally::iter::single;
+
 use super::model::{self, Definitions};
 use crate::exports::ballot::{Choice, Contest, folded};
 
@@ -67,13 +69,14 @@ impl ContestRegistry {
         let called = name(contest);
         // In a ranked contest, `VotesAllowed` is the number of ranks.
         let ranked = contest.vote_variation.as_deref() == Some("rcv");
-        let votes_each = contest.votes_allowed.as_ref().and_then(|votes| votes.0.parse().ok()).filter(|_| !ranked);
+        let votes_each =
+            if ranked { None } else { contest.votes_allowed.as_ref().and_then(|votes| votes.0.parse().ok()) };
         let same = |other: &Contest| other.name == called && other.votes_each == votes_each && other.ranked == ranked;
         let free = |at: &usize| !taken.contains(at) && same(&self.contests[*at]);
-        let mut others = (0..self.contests.len()).filter(free);
+        let others = (0..self.contests.len()).filter(free);
         let by_id = others.clone().find(|at| self.contests[*at].id == contest.id);
         let alone = definitions.contests.iter().filter(|other| name(other) == called).count() == 1;
-        let by_name = || others.next().filter(|_| alone && others.next().is_none());
+        let by_name = || if alone { single(others) } else { None };
         by_id.or_else(by_name).unwrap_or_else(|| {
             self.contests.push(Contest {
                 name: called.clone(),

@@ -6,7 +6,7 @@ use saylau_tally::count::Account;
 
 use super::ControlRow;
 use crate::names::visible;
-use crate::request::{FIGURES, Request};
+use crate::options::request::{FIGURES, Request};
 use crate::side_tables::{SideTable, refers_to_second_round};
 
 const HEADERS: Message = msg!("hint-control-columns");

@@ -7,14 +7,15 @@ use saylau_ingest::import::{Answer, Argument, Candidate, DraftChoices, ImportErr
 use saylau_manifest::manifest::{RuleFormat, unspanned};
 use saylau_tally::Kind;
 use saylau_tally::election::{Contest, ContestKind, Role};
+use saylau_tally::iter::single;
 use saylau_tally::text::{Id, Language};
 
 use super::Addition;
+use crate::amend::Editor;
 use crate::amend::format::{ElectionEdits, is};
-use crate::amend::{Editor, single};
 use crate::contests::{all_papers, contests_share_candidates, is_second_round, option_name, unused_contest_id};
 use crate::names::{matches_name, quoted_names};
-use crate::request::ask;
+use crate::options::request::ask;
 
 /// The ID that the importer gives a contest that the files do not name.
 const UNTITLED: &str = "contest";
@@ -129,13 +130,14 @@ fn find_contest<'c>(incoming: &Contest, candidates: &[&'c Contest]) -> Option<&'
         return Some(&only.id);
     }
     let sharing_names = candidates.iter().filter(|other| contests_share_candidates(other, incoming));
-    single(sharing_names).filter(|_| !may_be_other).map(|only| &only.id)
+    if may_be_other { None } else { single(sharing_names).map(|only| &only.id) }
 }
 
 fn unknown_contest_error(incoming: &Contest, candidates: &[&Contest], file: &str) -> ImportError {
     let known = quoted_names(candidates.iter().map(|contest| contest.title.get(Language::English)));
     let text = msg!("ask-target-contest", known);
-    let renamed = candidates.iter().take(5).filter(|_| incoming.id.as_str() != UNTITLED).map(|contest| {
+    let named = if incoming.id.as_str() == UNTITLED { 0 } else { 5 };
+    let renamed = candidates.iter().take(named).map(|contest| {
         Answer::new([Argument::same(incoming.id.as_str(), contest.id.as_str())], msg!("choice-same-name"))
     });
     ask(Check::SeveralVotes, file, text, renamed.chain([Answer::advice(msg!("hint-name-contest"))]))

@@ -27,10 +27,10 @@ use super::format::is;
 use crate::amend::format::ElectionEdits;
 use crate::contests::is_second_round;
 use crate::names::quoted_names;
+use crate::options::request::{Request, option_error};
 use crate::paths::is_election_folder;
 use crate::pipes::buffer_pipes;
 use crate::plan::Plan;
-use crate::request::{Request, option_error};
 
 /// The subfolder of the election folder that holds late files.
 const FOLDER: &str = "late";

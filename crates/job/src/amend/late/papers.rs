@@ -21,7 +21,7 @@ use crate::contests::{
     shares_candidates,
 };
 use crate::names::{area_key, matches_name, names_match, quoted_names};
-use crate::request::ask;
+use crate::options::request::ask;
 
 /// A contest of late files, mapped to the election's IDs.
 pub(in crate::amend) struct MappedContest {
@@ -139,7 +139,8 @@ impl Editor<'_> {
         let stated = self.stated(&target.id)?;
         let is_shared = !stated.option.is_empty() && stated.options.is_none();
         let has_all = |other: &&Constituency| has_all_candidates(other, &paper.options);
-        let duplicate = target.constituencies.iter().find(has_all).filter(|_| !is_shared && !target.may_have_lists());
+        let duplicate =
+            if !is_shared && !target.may_have_lists() { target.constituencies.iter().find(has_all) } else { None };
         if let Some(duplicate) = duplicate
             && let Some(before) = self.loaded.election.contest(&target.id)
             && before.constituency(&duplicate.id).is_some()
@@ -148,7 +149,7 @@ impl Editor<'_> {
             let (entry, hint) = (format!("several-votes={id}"), msg!("hint-correct-file"));
             self.request.require_confirmation(&entry, Check::SeveralVotes, file, text, hint)?;
         }
-        let shared = target.constituencies.first().filter(|_| is_shared);
+        let shared = if is_shared { target.constituencies.first() } else { None };
         let options = shared.map_or_default(|paper| paper.options.clone());
         target.constituencies.push(Constituency { options, ..paper.clone() });
         Ok(target.constituencies.len() - 1)

@@ -12,8 +12,8 @@ use super::papers::MappedContest;
 use super::stations::Replaced;
 use crate::amend::Editor;
 use crate::contests::is_divided;
+use crate::options::request::{Decisions, Request};
 use crate::plan::Plan;
-use crate::request::{Decisions, Request};
 
 impl Editor<'_> {
     /// Returns a row of the corrections table for each figure that differs in the `replaced` stations.

@@ -89,7 +89,7 @@ impl Editor<'_> {
         let sources: Vec<_> = stored.chain(added.counted_sources(incoming)).collect();
         let has_ballots = sources.iter().any(|source| source.has_ballots());
         for source in sources {
-            if let SourceFormat::Described(source) = source {
+            if let SourceFormat::Totals(source) = source {
                 source.get_mut().beside_ballots |= has_ballots;
             }
         }

@@ -9,17 +9,18 @@ use saylau_manifest::manifest::{ColumnName, ElectionFormat, OneOrMany, SourceFor
 use saylau_tally::annulment::{AnnulledStation, Area};
 use saylau_tally::count::StationCount;
 use saylau_tally::finding::{Code, Finding, Severity};
+use saylau_tally::iter::single;
 use saylau_tally::text::Id;
 use toml::Spanned;
 
 use super::Addition;
 use super::papers::MappedContest;
 use super::sources::{skip_stations, station_columns};
+use crate::amend::Editor;
 use crate::amend::format::{ElectionEdits, key};
-use crate::amend::{Editor, single};
 use crate::contests::{counted_stations, is_second_round};
 use crate::names::{match_key, names_match, quoted_names};
-use crate::request::{Decisions, ask, option_error};
+use crate::options::request::{Decisions, ask, option_error};
 
 /// The old and the new count of a station.
 pub(super) type Replaced = (StationCount, StationCount);
@@ -151,7 +152,8 @@ impl Editor<'_> {
             let in_region = here.iter().filter(|old| !is_in_other_region(old, station));
             let exact = in_region.clone().find(|old| depth(old) == depth(station));
             let only = single(in_region);
-            if let Some(old) = exact.or(only.filter(|_| self.request.decisions.replace && !is_confirmed)) {
+            let assumed = if self.request.decisions.replace && !is_confirmed { only } else { None };
+            if let Some(old) = exact.or(assumed) {
                 replaced.push(((*old).clone(), station.clone()));
                 continue;
             }

@@ -9,14 +9,14 @@ use saylau_ingest::Check;
 use saylau_ingest::import::{Answer, Argument, ImportError, Question};
 use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election, Party, Region, Role, Round};
 use saylau_tally::finding::Code;
+use saylau_tally::iter::single;
 use saylau_tally::text::{Id, Language, Text};
 use saylau_tally::{ListSettings, ThresholdIn};
 
-use crate::amend::single;
 use crate::contests::{all_options, is_second_round, option_name};
 use crate::lower_results::{PartResult, is_same_vote, is_unnamed};
 use crate::names::{can_be_id, match_key, names_match, unused_name};
-use crate::request::{Request, ask, other_spelling_answer};
+use crate::options::request::{Request, ask, other_spelling_answer};
 
 /// The ID prefix of a contest for one term of the Senate.
 const TERM: &str = "term-";
@@ -130,8 +130,9 @@ impl<'r> CombinedElection<'r> {
             // If the parts disagree, clear the value, so that the higher commission is asked.
             if let ContestKind::Referendum { amends_constitution: theirs @ Some(_), .. } = theirs.kind
                 && let ContestKind::Referendum { amends_constitution: amends, .. } = &mut ours.kind
+                && *amends != theirs
             {
-                *amends = amends.filter(|_| *amends == theirs);
+                *amends = None;
             }
             renamed.contests.insert(theirs.id.to_string(), ours.id.to_string());
             self.assume_stations.extend(received.record.listed(Code::StationsNotStated).map(|_| ours.id.clone()));
@@ -231,7 +232,7 @@ impl<'r> CombinedElection<'r> {
             let is_unique =
                 single(received.record.election.contests.iter().filter(|contest| matches(contest))).is_some();
             let found = self.election.contests.iter().enumerate().filter(|(_, contest)| matches(contest));
-            single(found).filter(|_| is_unique)
+            if is_unique { single(found) } else { None }
         });
         let Some((index, ours)) = found else { return Ok(None) };
         // Matching candidates confirm that two contests are the same, but “yes” and “no” do not.
@@ -342,7 +343,11 @@ impl<'r> CombinedElection<'r> {
         let (mut option, corrected) = (theirs.clone(), respell(option_name(theirs), &self.request.reading.same));
         if corrected != option_name(theirs) {
             option.name = Text::same(corrected);
-            option.id = Id::new(corrected).ok().filter(|_| can_be_id(corrected)).unwrap_or(option.id);
+            if can_be_id(corrected)
+                && let Ok(id) = Id::new(corrected)
+            {
+                option.id = id;
+            }
         }
         option.party = part.party_of(theirs).map(|party| {
             let (written, parties) = (party.name.get(Language::English), &mut self.election.parties);

@@ -9,7 +9,7 @@ use saylau_sources::error::{Error, ErrorKind};
 use saylau_tally::text::Id;
 
 use crate::names::match_key;
-use crate::request::Request;
+use crate::options::request::Request;
 use crate::side_tables::SideTable;
 use crate::side_tables::members::Members;
 

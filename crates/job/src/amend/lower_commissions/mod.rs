@@ -16,7 +16,7 @@ use saylau_ingest::Check;
 use saylau_ingest::import::{Answer, Argument, Draft, ImportError};
 use saylau_manifest::LowerCommission;
 use saylau_manifest::manifest::{
-    BallotPaper, BelowFormat, Columns, ElectionFormat, LawFormat, Name, ReadingFormat, unspanned,
+    BallotPaper, Columns, ElectionFormat, LawFormat, LowerResultFormat, Name, ReadingFormat, unspanned,
 };
 use saylau_sources::input::InputPath;
 use saylau_tally::Threshold;
@@ -32,10 +32,10 @@ use super::Editor;
 use super::format::extend_unique;
 use crate::contests::is_second_round;
 use crate::lower_results::PartResult;
+use crate::lower_results::search::{is_result, results_in};
+use crate::options::request::{Request, ask, option_error};
 use crate::paths::{about_path, is_election_folder};
 use crate::plan::Plan;
-use crate::request::{Request, ask, option_error};
-use crate::signed_results::{is_result, results_in};
 
 /// Returns `true` if the request combines the results of lower commissions.
 pub(crate) fn is_requested(request: &Request) -> bool {
@@ -182,9 +182,11 @@ fn add_results(
             .map(|names| names.into_iter().filter(|(theirs, ours)| theirs != ours).collect());
         let (result, revision) =
             (unspanned(submission.add_files(&mut taken, files)), Some(unspanned(saylau_manifest::PartFlags::LATEST)));
-        format.below.push(BelowFormat { result, commission: None, revision, contests, names });
+        format.below.push(LowerResultFormat { result, commission: None, revision, contests, names });
     }
-    if let Some((written, name)) = unused.first().filter(|_| !all.is_empty()) {
+    if let Some((written, name)) = unused.first()
+        && !all.is_empty()
+    {
         return Err(option_error(&Argument::same(written, name).to_string(), msg!("part-name-unknown")));
     }
     if request.details.second_date.is_some() && combined.days.is_empty() {
@@ -222,7 +224,7 @@ impl Editor<'_> {
         let (folders, paths): (Vec<_>, Vec<_>) = request.paths.iter().cloned().partition(is_election_folder);
         let commissions =
             Vec::from_iter(self.plan.draft.format.lower_commission.iter().map(|own| own.get_ref().clone()));
-        let Some(folder) = folders.first().filter(|_| !commissions.is_empty()) else {
+        let ([folder, ..], [_, ..]) = (&folders[..], &commissions[..]) else {
             return paths.iter().all(|path| results_in(path).is_empty()).ok_or(msg!("no-lower-commissions").into());
         };
         let mut all = submissions::read_all(&paths, request, &commissions)?;

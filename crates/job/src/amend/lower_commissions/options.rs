@@ -12,7 +12,7 @@ use saylau_tally::text::Language;
 
 use crate::contests::{is_second_round, option_name};
 use crate::lower_results::is_unnamed;
-use crate::request::{Request, ask, option_error, other_spelling_answer};
+use crate::options::request::{Request, ask, option_error, other_spelling_answer};
 use crate::side_tables::SideTable;
 
 /// The `--column` value which states that each part numbers its stations separately.
@@ -74,7 +74,9 @@ pub(super) fn check_listed(contests: &[Contest], request: &Request) -> Result<()
             paper.options.iter().filter(|option| !is_unnamed(option)).partition(|option| {
                 Language::ALL.iter().any(|language| listed.contains(&fold(option.name.get(*language))))
             });
-        if let Some(name) = unknown.first().filter(|_| !known.is_empty()).map(|option| option_name(option)) {
+        if !known.is_empty()
+            && let Some(name) = unknown.first().map(|option| option_name(option))
+        {
             let answer = other_spelling_answer(name);
             let question = msg!("ask-name-not-listed", name);
             return Err(ask(Check::ChoiceUnknown, path.display().to_string(), question, [answer]));

@@ -15,11 +15,11 @@ use saylau_sources::folder::Folder;
 use saylau_sources::input::InputPath;
 
 use super::combined::respell;
+use crate::lower_results::search::{entries, is_result, results_in};
 use crate::lower_results::{PartResult, ResultFiles};
 use crate::names::{names_match, quoted_names};
+use crate::options::request::{Request, ask, other_spelling_answer};
 use crate::paths::about_path;
-use crate::request::{Request, ask, other_spelling_answer};
-use crate::signed_results::{entries, is_result, results_in};
 
 /// A result submitted by a lower commission.
 pub(super) struct Submission<'c> {

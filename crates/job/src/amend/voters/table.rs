@@ -16,7 +16,7 @@ use saylau_tally::text::Id;
 
 use crate::contests::all_papers;
 use crate::names::{area_key, quoted_names};
-use crate::request::Request;
+use crate::options::request::Request;
 use crate::side_tables::{SideTable, roll};
 
 /// The `--voters` table, with its columns identified.
@@ -57,8 +57,11 @@ impl VoterTable {
     /// `is_sitting`.
     pub(super) fn new(source: SideTable, places: &BTreeSet<&str>, is_sitting: bool) -> Result<Self, Error> {
         let (roll, presence) = (roll::column(&source), roll::presence(&source));
-        let source =
-            if roll.is_some() { roll::with_voter_counts(source, presence.filter(|_| is_sitting))? } else { source };
+        let source = if roll.is_some() {
+            roll::with_voter_counts(source, if is_sitting { presence } else { None })?
+        } else {
+            source
+        };
         let places: BTreeSet<String> = places.iter().flat_map(|name| name.split('/')).map(fold).collect();
         let is_figures = |index: &usize| {
             2 * source.rows.iter().filter(|row| words::figure(&row[*index]).is_some()).count() >= source.rows.len()
@@ -79,7 +82,8 @@ impl VoterTable {
             (None, [only]) => *only,
             _ => return Err(source.error(msg!("voters-column-ambiguous"), msg!("hint-voters-header"))),
         };
-        let (present, has_header) = (presence.filter(|_| is_sitting), words::figure(source.header(column)).is_none());
+        let (present, has_header) =
+            (if is_sitting { presence } else { None }, words::figure(source.header(column)).is_none());
         let table = Self { source, column, present, roll, has_header };
         let lacks_figure =
             |row: &&Vec<String>| present.iter().chain([&column]).any(|index| words::figure(&row[*index]).is_none());
@@ -97,7 +101,8 @@ impl VoterTable {
     fn check_totals(&self) -> Result<(), Error> {
         let (mut all, mut totals) = (0_u128, Vec::new());
         for (row, line) in self.source.rows.iter().zip(&self.source.lines).skip(self.has_header.into()) {
-            match (words::figure(&row[self.column]).filter(|_| self.roll.is_none()), Self::total(row)) {
+            let figure = if self.roll.is_none() { words::figure(&row[self.column]) } else { None };
+            match (figure, Self::total(row)) {
                 (Some(voters), None) => all += u128::from(voters),
                 (Some(total), Some(_)) => totals.push((u128::from(total), all, line)),
                 (None, _) => {}
@@ -108,7 +113,8 @@ impl VoterTable {
         let mismatch = totals
             .iter()
             .find(|(total, above, _)| *total != all && bounds().all(|bound| bound.abs_diff(*above) != *total));
-        mismatch.filter(|_| subtotals != all).map_or(Ok(()), |(total, _, line)| {
+        let mismatch = if subtotals == all { None } else { mismatch };
+        mismatch.map_or(Ok(()), |(total, _, line)| {
             Err(self.source.error(msg!("voters-total-mismatch", line, total, all), msg!("hint-correct-file")))
         })
     }
@@ -181,7 +187,7 @@ impl VoterTable {
         let is_mixed = names.iter().any(|name| depth(name) < parts);
         let all: Option<Vec<usize>> = (0..parts).rev().map(part).collect();
         let all = all.filter(|all| BTreeSet::from_iter(all).len() == parts && !(is_mixed && is_last_unique));
-        all.or_else(|| part(0).filter(|_| is_last_unique).map(|index| vec![index]))
+        all.or_else(|| if is_last_unique { part(0).map(|index| vec![index]) } else { None })
     }
 
     /// Returns `true` if this table can be used as the register. It must spell each station exactly as the count does,
@@ -223,7 +229,11 @@ impl VoterTable {
         // Electors may be numbered from 1 in each region.
         let names: Vec<usize> = match self.roll {
             Some(index) => {
-                self.source.columns().filter(is_place).filter(|_| self.present.is_some()).chain([index]).collect()
+                if self.present.is_some() {
+                    self.source.columns().filter(is_place).chain([index]).collect()
+                } else {
+                    vec![index]
+                }
             }
             None => self.source.columns().filter(is_name).collect(),
         };

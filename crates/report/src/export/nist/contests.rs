@@ -10,7 +10,7 @@ use super::schema::{
     Candidate, Contest, ExternalIdentifier, InternationalizedText, OtherCounts, Party, Selection, VoteCounts,
 };
 use super::units::{COUNTRY, Unit};
-use super::{Paper, Row};
+use super::{Paper, UnitCount};
 
 /// The kind of options on a ballot paper.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -117,7 +117,7 @@ pub(super) fn build_contest<'a>(
         sequence_order: order,
         vote_variation: paper.is_ranked().then_some("rcv"),
         votes_allowed: (ballot_kind == BallotKind::Candidates).then_some(contest.votes_each),
-        number_elected: seats.filter(|_| ballot_kind == BallotKind::Candidates),
+        number_elected: if ballot_kind == BallotKind::Candidates { seats } else { None },
         sub_units_reported: paper.rows.first().map_or(0, |sum| sum.count.stations),
         contest_selection: selections.collect(),
         other_counts: paper.rows.iter().filter_map(|row| other_counts(paper, row, units)).collect(),
@@ -183,7 +183,7 @@ fn post_election_status(outcome: Option<&Outcome>, option: &BallotOption) -> Opt
 }
 
 /// Returns the overvotes and undervotes, if known. Each ballot accounts for `votes_each` votes.
-fn other_counts<'a>(paper: &Paper, row: &Row, units: &'a [Unit<'a>]) -> Option<OtherCounts<'a>> {
+fn other_counts<'a>(paper: &Paper, row: &UnitCount, units: &'a [Unit<'a>]) -> Option<OtherCounts<'a>> {
     let votes_each = paper.contest.votes_each;
     let ballots = |account| row.count.account(account);
     let overvotes = ballots(Account::Overvoted).and_then(|ballots| ballots.checked_mul(votes_each));

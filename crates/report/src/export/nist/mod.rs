@@ -43,7 +43,7 @@ struct Paper<'a> {
     /// The index of the unit in which this ballot paper is used.
     district: usize,
     /// The district total, the regional totals and the station rows.
-    rows: Vec<Row<'a>>,
+    rows: Vec<UnitCount<'a>>,
     /// Whether the options are party lists.
     has_lists: bool,
     /// The outcome, if it is final.
@@ -55,7 +55,7 @@ struct Paper<'a> {
 }
 
 /// The count of a unit.
-struct Row<'a> {
+struct UnitCount<'a> {
     unit: usize,
     count: &'a Count,
 }
@@ -147,15 +147,15 @@ fn collect_papers<'a>(source: &'a Source, units: &mut Units<'a>) -> Vec<Paper<'a
             let id = &constituency.id;
             let district = units.district(contest, constituency);
             let sum = sums.and_then(|sums| sums.constituencies.get(id));
-            let mut rows: Vec<_> = sum.into_iter().map(|count| Row { unit: district, count }).collect();
+            let mut rows: Vec<_> = sum.into_iter().map(|count| UnitCount { unit: district, count }).collect();
             let regions = sums.and_then(|sums| sums.regions.get(id)).into_iter().flatten();
-            rows.extend(regions.map(|(region, count)| Row { unit: units.region(region, None), count }));
+            rows.extend(regions.map(|(region, count)| UnitCount { unit: units.region(region, None), count }));
             for station in stations.get(id).into_iter().flatten() {
                 let merged = merged.get(&(&contest.id, id, &station.station)).copied();
-                rows.push(Row { unit: units.row(station, merged, district), count: &station.count });
+                rows.push(UnitCount { unit: units.row(station, merged, district), count: &station.count });
             }
             let determination = contest.determination(determinations, id.as_str());
-            let determination = determination.filter(|_| source.state.is_final());
+            let determination = if source.state.is_final() { determination } else { None };
             papers.push(Paper {
                 contest,
                 constituency,

@@ -18,8 +18,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
 
 use self::columnar::Rows;
-use self::table::{Sums, Table};
-use self::walk::{KeyBuilder, Number, Row, Visitor, Walker};
+use self::table::{GroupTable, Sums};
+use self::walk::{BlockRow, KeyBuilder, Number, Visitor, Walker};
 use super::bitmap::Series;
 use crate::ballots::blocks::Block;
 use crate::ballots::duplicates::Duplicates;
@@ -107,7 +107,7 @@ pub struct Groups {
     pass: Pass,
     stats: Vec<InputStats>,
     key_builders: Vec<KeyBuilder>,
-    table: Table,
+    table: GroupTable,
     /// The group indices, sorted by input and first row.
     order: Vec<u32>,
     has_repeats: bool,
@@ -137,10 +137,10 @@ pub fn group(
     let pass = Pass::new(inputs, formats, settings);
 
     let key_builders: Vec<KeyBuilder> = groupings.into_iter().map(KeyBuilder::new).collect();
-    let (number_set, shared) = (NumberSet::new(settings), Mutex::new(Table::default()));
-    let merge = |local: &mut Table| lock(&shared).append(local);
+    let (number_set, shared) = (NumberSet::new(settings), Mutex::new(GroupTable::default()));
+    let merge = |local: &mut GroupTable| lock(&shared).append(local);
     let mut summaries = vec![Summary::default(); key_builders.len()];
-    let init = || (Walker::new(pass.instructions), Table::default(), Marker::new(&number_set), summaries.clone());
+    let init = || (Walker::new(pass.instructions), GroupTable::default(), Marker::new(&number_set), summaries.clone());
     let (stats, threads) = pipeline::run(&pass, progress, init, |(walker, local, marker, summaries), block| {
         copy(block.input, block.offset, &block.data[block.read.clone()]);
         local.begin_block(block.input, block.index);
@@ -188,7 +188,7 @@ struct Grouper<'g, 'l> {
     ranks: Vec<u64>,
     weights: Vec<u32>,
     buffer: Vec<u8>,
-    table: &'g mut Table,
+    table: &'g mut GroupTable,
     marker: &'g mut Marker<'l>,
     summary: &'g mut Summary,
 }
@@ -205,7 +205,7 @@ impl Grouper<'_, '_> {
 
 impl Visitor for Grouper<'_, '_> {
     #[inline(always)]
-    fn visit(&mut self, row: &Row) {
+    fn visit(&mut self, row: &BlockRow) {
         let rank = row.number.as_ref().map_or(u64::MAX, Number::rank);
         let first = (self.block as u64) << 32 | row.bytes.start as u64;
         self.table.add(row.key, first, Sums { rows: 1, units: row.weight.unwrap_or(1).into(), lowest: rank });
@@ -227,7 +227,7 @@ impl Visitor for Grouper<'_, '_> {
 }
 
 #[inline(always)]
-fn mark(marker: &mut Marker, series: usize, row: &Row) {
+fn mark(marker: &mut Marker, series: usize, row: &BlockRow) {
     match &row.number {
         Some(Number::Cell(cell)) => marker.mark_cell(series, *cell),
         Some(Number::Text(text)) => marker.mark_text(series, text),
@@ -331,7 +331,9 @@ impl Groups {
         });
         let mut picked: Vec<_> = threads?.into_iter().flatten().collect();
         picked.sort_unstable_by_key(|(position, _)| *position);
-        if let Some(((input, ..), _)) = picked.first().filter(|_| used_bytes.into_inner() > limit) {
+        if let Some(((input, ..), _)) = picked.first()
+            && used_bytes.into_inner() > limit
+        {
             return Err(Error::TooManyPicked { input: self.pass.inputs[*input].name.clone() });
         }
         let first_lines: Vec<Vec<u64>> = self.stats.iter().map(|stats| first_line_numbers(&stats.lines)).collect();
@@ -365,14 +367,14 @@ impl Groups {
     fn rescan<T: Send>(
         &self,
         init: impl Fn() -> T + Sync,
-        visit: impl Fn(&mut T, &Block, usize, &Row) + Sync,
+        visit: impl Fn(&mut T, &Block, usize, &BlockRow) + Sync,
     ) -> Result<Vec<T>, Error> {
         let changed = |input: usize| Error::Changed { input: self.pass.inputs[input].name.clone() };
         let init = || (Walker::new(self.pass.instructions), init());
         let (stats, threads) = pipeline::run(&self.pass, &|_| {}, init, |(walker, state), block| {
             let mut all_known = true;
             let lines =
-                walker.walk(block, &self.key_builders[block.input], |row: &Row| match self.table.find(row.key) {
+                walker.walk(block, &self.key_builders[block.input], |row: &BlockRow| match self.table.find(row.key) {
                     Some(group) => visit(state, block, group, row),
                     None => all_known = false,
                 });

@@ -201,7 +201,7 @@ struct Slot {
 
 const EMPTY_SLOT: Slot = Slot { hash: 0, at: u32::MAX };
 
-pub(super) struct Table {
+pub(super) struct GroupTable {
     /// The slots, of which at most half are occupied.
     slots: Vec<Slot>,
     /// A cache of recently used entries. The rows of a station are usually adjacent, so their groups are found here on
@@ -218,7 +218,7 @@ pub(super) struct Table {
     seeds: Words,
 }
 
-impl Default for Table {
+impl Default for GroupTable {
     fn default() -> Self {
         Self {
             slots: vec![EMPTY_SLOT; 1 << 10],
@@ -232,7 +232,7 @@ impl Default for Table {
     }
 }
 
-impl Table {
+impl GroupTable {
     pub(super) fn key(&self, at: usize) -> Key<'_> {
         self.groups.key(at)
     }

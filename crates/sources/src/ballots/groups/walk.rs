@@ -32,7 +32,7 @@ pub fn plain_weight(cell: &[u8]) -> Option<u32> {
 }
 
 /// A row of a block.
-pub(super) struct Row<'r> {
+pub(super) struct BlockRow<'r> {
     pub key: Key<'r>,
     /// The ballot number, or `None` if the row has no usable number.
     pub number: Option<Number<'r>>,
@@ -46,7 +46,7 @@ pub(super) struct Row<'r> {
 
 /// A row visitor. Hot paths implement this trait directly, because closures cannot be force-inlined into the loop.
 pub(super) trait Visitor {
-    fn visit(&mut self, row: &Row);
+    fn visit(&mut self, row: &BlockRow);
 
     /// Optionally processes a prefix of `rows` in bulk and returns its length. `key` is the range of key columns.
     fn visit_regular(&mut self, _rows: Rows, _grouping: &Grouping, _key: Range<usize>) -> usize {
@@ -54,8 +54,8 @@ pub(super) trait Visitor {
     }
 }
 
-impl<F: FnMut(&Row)> Visitor for F {
-    fn visit(&mut self, row: &Row) {
+impl<F: FnMut(&BlockRow)> Visitor for F {
+    fn visit(&mut self, row: &BlockRow) {
         self(row);
     }
 }
@@ -114,7 +114,10 @@ impl KeyBuilder {
 
     /// Appends the representative row for `key` to `text`.
     pub(super) fn write(&self, key: Key, text: &mut Vec<u8>) {
-        let Some(key_columns) = self.key_columns.clone().filter(|_| !key.is_whole()) else {
+        if key.is_whole() {
+            return key.write(text);
+        }
+        let Some(key_columns) = self.key_columns.clone() else {
             return key.write(text);
         };
         let placeholder = |column| self.substitute(column, PLACEHOLDER, UNIT);
@@ -215,9 +218,9 @@ impl Walker {
             let span = Span { from: at, to: block.rows.end.min(at + WINDOW), origin: at - 1 };
             let found = index(self.instructions, data, span, *delimiter, &mut { Carry::RECORD }, &mut separators[1..]);
             let ends_line = |row: usize| data[span.origin + usize::from(separators[row * width])] == b'\n';
-            let rows = separators[..=found.separators].get(..=found.rows * width).filter(|_| {
-                !(found.stray_quote || found.lone_cr || found.rows == 0) && (1..=found.rows).all(ends_line)
-            });
+            let is_plain = !(found.stray_quote || found.lone_cr || found.rows == 0);
+            let rows = separators[..=found.separators].get(..=found.rows * width);
+            let rows = if is_plain && rows.is_some() && (1..=found.rows).all(ends_line) { rows } else { None };
             let from = at;
             if let Some((rows, view)) = rows.zip(View::new(data, span.origin)) {
                 let all = Rows { view, separators: rows, width: *width, has_returns: found.returns };
@@ -248,7 +251,10 @@ impl Walker {
         visitor: &mut impl Visitor,
     ) -> usize {
         // With a single column, a row could be an empty line.
-        let Some(key) = key_columns.clone().filter(|_| rows.width > 1) else { return 0 };
+        if rows.width <= 1 {
+            return 0;
+        }
+        let Some(key) = key_columns.clone() else { return 0 };
         for column in checked {
             rows = rows.first(rows.column(*column).take_while(|cell| is_utf8(cell.text())).count());
         }
@@ -292,7 +298,7 @@ impl Walker {
                 self.block_days.iter_mut().zip(left_out).for_each(|(days, column)| days.add(&data[cell(*column)]));
                 let number = number.flatten().map(Number::Cell);
                 let (weight, voter) = (weight.flatten(), voter.map(|voter| &data[cell(voter.column)]));
-                visitor.visit(&Row {
+                visitor.visit(&BlockRow {
                     key: key_builder.key(block, cell, &mut self.buffer),
                     number,
                     weight,
@@ -329,7 +335,7 @@ impl Walker {
         let is_readable = |column: &usize| is_utf8(&data[cell(*column)]);
         if record.unclosed || self.cells.len() != *width || !key_builder.checked.iter().chain(number).all(is_readable) {
             let key = Key::new(block.input, true, &data[bytes.clone()]);
-            visitor.visit(&Row { key, number: None, weight: None, voter: None, bytes });
+            visitor.visit(&BlockRow { key, number: None, weight: None, voter: None, bytes });
             return record.next;
         }
         self.block_days
@@ -339,10 +345,10 @@ impl Walker {
         let raw = number.map(|column| &data[cell(column)]);
         let text = raw.map(unquote);
         let text = text.as_deref().map(<[u8]>::trim_ascii);
-        let irregular_number = raw.filter(|_| text.is_some_and(|text| !key_builder.is_regular(text)));
+        let irregular_number = if text.is_some_and(|text| !key_builder.is_regular(text)) { raw } else { None };
         let raw_weight = weight.map(|column| &data[cell(column)]);
         let weight = raw_weight.and_then(plain_weight);
-        let irregular_weight = raw_weight.filter(|_| weight.is_none());
+        let irregular_weight = if weight.is_none() { raw_weight } else { None };
         let key = if is_short || irregular_number.is_some() || irregular_weight.is_some() {
             let cells = [irregular_number.unwrap_or(PLACEHOLDER), irregular_weight.unwrap_or(UNIT)];
             key_builder.join(data, cell, cells, &mut self.buffer);
@@ -354,7 +360,7 @@ impl Walker {
         // too.
         let number = text.zip(raw).filter(|(_, raw)| !unquote(raw).is_empty());
         let voter = voter.map(|voter| &data[cell(voter.column)]);
-        visitor.visit(&Row { key, number: number.map(|(text, _)| Number::Text(text)), weight, voter, bytes });
+        visitor.visit(&BlockRow { key, number: number.map(|(text, _)| Number::Text(text)), weight, voter, bytes });
         record.next
     }
 }

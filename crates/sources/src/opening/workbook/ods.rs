@@ -132,7 +132,7 @@ impl Cell {
 
     fn footnoted(&self) -> Option<String> {
         let is_raised = |at: usize| self.raised.iter().any(|(start, end)| (*start..*end).contains(&at));
-        let letters = self.text.char_indices().filter(|_| !self.raised.is_empty());
+        let letters = if self.raised.is_empty() { "" } else { &self.text }.char_indices();
         with_footnotes(&letters.map(|(at, letter)| (letter.to_string(), is_raised(at))).collect::<Vec<_>>())
     }
 }

@@ -272,11 +272,11 @@ fn parse_marks(xml: &[u8], styled: &Styled) -> Marks {
                 let place = (row.saturating_sub(1), column.saturating_sub(1));
                 marks.formulas.extend((cell.has_formula && cell.value.is_none()).then_some(place));
                 marks.zeros.extend((cell.has_formula && cell.value.as_deref() == Some("0")).then_some(place));
-                let number = cell
-                    .value
-                    .as_ref()
-                    .filter(|_| cell.kind.as_deref() == Some("s"))
-                    .and_then(|value| value.trim().parse().ok());
+                let number = if cell.kind.as_deref() == Some("s") {
+                    cell.value.as_ref().and_then(|value| value.trim().parse().ok())
+                } else {
+                    None
+                };
                 if let Some(rich) = cell.runs.finish().or_else(|| styled.texts.get(&number?).cloned()) {
                     marks.footnoted.extend(rich.footnoted.map(|text| (place, text)));
                     marks.layout.struck.extend(rich.is_struck.then_some(place));

@@ -1,7 +1,6 @@
 //! Largest remainders with the Hare quota (votes divided by seats): integer parts are assigned first, then the largest
 //! remainders.
 
-use crate::sort::CompactSort;
 use std::cmp::Reverse;
 
 use super::{Error, SeatTie, total};
@@ -96,7 +95,7 @@ pub fn largest_remainders(
 fn assign_remainders(entries: &mut [Remainder], remaining: u64, registered: &[Option<u64>]) -> Option<RemainderTie> {
     let remaining = usize::try_from(remaining).unwrap_or(usize::MAX);
     let mut ranked: Vec<usize> = (0..entries.len()).collect();
-    ranked.compact_sort_by_key(|&entry| Reverse(entries[entry].remainder));
+    ranked.sort_by_key(|&entry| Reverse(entries[entry].remainder));
     let cutoff = entries[*ranked.get(remaining)?].remainder;
     let above = ranked.iter().filter(|&&entry| entries[entry].remainder > cutoff).count();
     for &entry in ranked.iter().take(above.min(remaining)) {

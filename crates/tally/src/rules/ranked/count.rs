@@ -7,7 +7,6 @@ use super::{End, Inactive, Method, Path, StvMethod, Ties};
 use crate::count::Overflow;
 use crate::election::Role;
 use crate::outcome::QuestionKind;
-use crate::sort::CompactSort;
 
 /// A ranked count that has finished or has stopped at an unresolved tie.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -208,7 +207,7 @@ impl<Lot: FnMut(&Tie) -> Option<usize>> Counter<'_, Lot> {
     }
 
     fn elect(&mut self, mut candidates: Vec<usize>) {
-        candidates.compact_sort_by_key(|candidate| Reverse(self.votes[*candidate]));
+        candidates.sort_by_key(|candidate| Reverse(self.votes[*candidate]));
         for candidate in candidates {
             self.continuing[candidate] = false;
             self.current.elected.push(candidate);
@@ -251,7 +250,7 @@ impl<Lot: FnMut(&Tie) -> Option<usize>> Counter<'_, Lot> {
             return Vec::new();
         }
         let mut ascending = self.continuing();
-        ascending.compact_sort_by_key(|candidate| self.votes[*candidate]);
+        ascending.sort_by_key(|candidate| self.votes[*candidate]);
         let (mut combined, mut batch_size) = (0, 0);
         for next in 1..ascending.len().saturating_sub(1) {
             combined += self.votes[ascending[next - 1]];

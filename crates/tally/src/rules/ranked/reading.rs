@@ -79,7 +79,8 @@ impl Reading {
             if self.repeated == Slip::Ends && rank_marks.iter().any(is_repeated) {
                 return Ranking { through, end: End::Repeated };
             }
-            match option.filter(|_| rank_marks.iter().all(|mark| mark.option == option)) {
+            let option = if rank_marks.iter().all(|mark| mark.option == option) { option } else { None };
+            match option {
                 None if self.overvote == Slip::Ends => return Ranking { through, end: End::Overvote },
                 Some(option) if !withdrawn(option) && !through.contains(&option) => through.push(option),
                 _ => {}

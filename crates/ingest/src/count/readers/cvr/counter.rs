@@ -33,7 +33,7 @@ use crate::count::readers::ballot_rows::{BallotColumns, extend_key};
 use crate::count::readers::option_columns::all_options;
 use crate::count::readers::selection::Selected;
 use crate::count::readers::source_rows::{
-    CellPlace, IdentifiedBy, Mark, NumberedBallot, SourceRows, Tally, malformed, not_on_ballot,
+    CellPlace, IdentifiedBy, Mark, NumberedBallot, RejectedAt, SourceRows, Tally, malformed, not_on_ballot,
 };
 use crate::count::scope::Scope;
 use crate::exports::ballot::{Answer, Ballot, BallotSink, CachedRow, Choice, Contest, Needs, folded};
@@ -106,21 +106,27 @@ struct RejectedBallot {
     reason: Reason,
 }
 
+/// How one pass over the files is made.
+pub(super) struct Pass<'a> {
+    pub numbers: NumberFilter<'a>,
+    pub digests: Digests,
+    pub options: &'a Options<'a>,
+}
+
 impl<'a> CvrCounter<'a> {
-    /// Creates a counter for the files of one export, given by their `usages`.
+    /// Creates a counter for the files of one export, given by their `source_files`.
     pub(super) fn new(
         scope: &'a Scope<'a>,
         source: &'a SourceSettings,
         inputs: &'a Inputs,
-        usages: &[usize],
-        numbers: NumberFilter<'a>,
-        (digests, options): (Digests, &Options),
+        source_files: &[usize],
+        Pass { numbers, digests, options }: Pass<'a>,
     ) -> Result<Self, Error> {
         let Layout::Cvr { contests, choices, ballot, .. } = &source.layout else {
             return Err(Error::internal("expected a source with the CVR layout"));
         };
-        let reading = |&usage: &usize| SourceRows {
-            usage,
+        let reading = |&source_file: &usize| SourceRows {
+            source_file,
             selected: Some(Selected::default()),
             rows_counted: Some(0),
             ..SourceRows::default()
@@ -136,7 +142,7 @@ impl<'a> CvrCounter<'a> {
                 .map(|(name, canonical)| (folded(name), canonical.clone()))
                 .chain(choices.clone())
                 .collect(),
-            files: usages.iter().map(|&usage| inputs.path(usage)).collect(),
+            files: source_files.iter().map(|&source_file| inputs.path(source_file)).collect(),
             columns: None,
             contests: Vec::new(),
             numbers,
@@ -151,7 +157,7 @@ impl<'a> CvrCounter<'a> {
             rankings: Rankings::default(),
             numbered: Vec::new(),
             rejected: Vec::new(),
-            readings: usages.iter().map(reading).collect(),
+            readings: source_files.iter().map(reading).collect(),
             found: Vec::new(),
             mapping: None,
         })
@@ -202,7 +208,7 @@ impl<'a> CvrCounter<'a> {
         let ContestMapping { positions, only, .. } = self.contests_in_file;
         let named = [&contest.id, &contest.name].into_iter().find_map(|name| positions.get(name));
         if only.is_some() {
-            return named.copied().or(only.filter(|_| positions.is_empty()));
+            return named.copied().or(if positions.is_empty() { *only } else { None });
         }
         named.copied().or_else(|| {
             let listed = &self.scope.settings.election.contests;
@@ -334,13 +340,10 @@ impl<'a> CvrCounter<'a> {
         let voter = voter.map(|voter| [self.voter_prefix(), voter.as_bytes()].concat());
         // A response replaces the entire earlier response, even if it skips the first question.
         let replaces_all = form.is_some_and(|form| form.questions.iter().all(|question| question.contest.is_none()));
-        let first = self
-            .contests
-            .iter()
-            .flatten()
-            .next()
-            .filter(|_| replaces_all)
-            .map_or(first_contest, |matched| matched.contest);
+        let first = match self.contests.iter().flatten().next() {
+            Some(matched) if replaces_all => matched.contest,
+            _ => first_contest,
+        };
         let by_voter = IdentifiedBy::Voter(form.and_then(|form| form.keep));
         for (key, identified_by, contest) in
             [(voter.as_deref(), by_voter, first), (number, IdentifiedBy::Number, first_contest)]
@@ -387,18 +390,20 @@ impl<'a> CvrCounter<'a> {
     /// Returns an error if the file marks a candidate in a ranked contest as withdrawn but the election does not.
     fn check_withdrawn(&self, contest: &Contest, matched: &MatchedContest<'a>) -> Result<(), Error> {
         let ranked = self.scope.settings.election.contests[matched.contest].ranked_reading().is_some();
-        for &place in contest.withdrawn.iter().filter(|_| ranked) {
-            let id = resolve_choice(self.scope, &self.choices, matched, &contest.choices[place]);
-            let mut all = all_options(self.scope, matched.contest);
-            if let Some(contender) =
-                all.find(|candidate| Some(&candidate.id) == id && candidate.role == Role::Contender)
-            {
-                return Err(Error::new(
-                    ErrorKind::Setting,
-                    self.files[0],
-                    msg!("file-marks-withdrawn", contender = contender.id),
-                )
-                .help(msg!("hint-set-withdrawn")));
+        if ranked {
+            for &place in &contest.withdrawn {
+                let id = resolve_choice(self.scope, &self.choices, matched, &contest.choices[place]);
+                let mut all = all_options(self.scope, matched.contest);
+                if let Some(contender) =
+                    all.find(|candidate| Some(&candidate.id) == id && candidate.role == Role::Contender)
+                {
+                    return Err(Error::new(
+                        ErrorKind::Setting,
+                        self.files[0],
+                        msg!("file-marks-withdrawn", contender = contender.id),
+                    )
+                    .help(msg!("hint-set-withdrawn")));
+                }
             }
         }
         Ok(())
@@ -444,7 +449,7 @@ fn resolve_choice<'a>(
             let canonical = choices.get(name).and_then(|canonical| scope.option(matched.contest, canonical));
             canonical.or_else(|| scope.option(matched.contest, name)).or_else(|| matched.named.get(name).copied())
         })
-        .or(matched.write_in.filter(|_| choice.write_in))
+        .or(if choice.write_in { matched.write_in } else { None })
 }
 
 impl BallotSink for CvrCounter<'_> {
@@ -537,7 +542,10 @@ impl BallotSink for CvrCounter<'_> {
     }
 
     fn needs(&self) -> Option<Needs> {
-        let columns = self.columns.as_ref().filter(|_| self.scanner != Scanner::Csv)?;
+        if self.scanner == Scanner::Csv {
+            return None;
+        }
+        let columns = self.columns.as_ref()?;
         let needed = columns
             .places
             .columns
@@ -608,8 +616,10 @@ impl BallotSink for CvrCounter<'_> {
         if is_counted {
             reading.rows += rows;
             *reading.rows_counted.get_or_insert(0) += rows;
-            for (tally, _) in self.entered.iter().filter(|_| self.is_weighted) {
-                self.tallies[*tally].weighted += rows;
+            if self.is_weighted {
+                for (tally, _) in &self.entered {
+                    self.tallies[*tally].weighted += rows;
+                }
             }
             for vote in &self.cache.last_votes {
                 self.contests[vote.in_file].iter_mut().for_each(|matched| matched.warnings.add(vote.warnings, rows));
@@ -642,7 +652,7 @@ impl BallotSink for CvrCounter<'_> {
                 },
                 None => CellPlace::new(sheet, place, reason.column),
             };
-            self.readings[file].reject_at(self.scope, cell, place, about, &reason, None);
+            self.readings[file].reject_at(self.scope, RejectedAt { cell, place }, about, &reason, None);
         }
     }
 

@@ -7,7 +7,7 @@ use saylau_sources::error::Error;
 use saylau_sources::folder::Bytes;
 use saylau_sources::form::{Form, Keep};
 
-use super::counter::{CvrCounter, require_named_contests};
+use super::counter::{CvrCounter, Pass, require_named_contests};
 use super::numbers::{NumberFilter, NumberRetention};
 use crate::count::Input;
 use crate::count::files::are_independent;
@@ -27,8 +27,8 @@ pub(super) fn count(
     let (mut passes, mut all) = (Vec::new(), Vec::new());
     for &source in sources {
         let (settings, mut found) = (&scope.settings.sources[source], Vec::new());
-        for usage in inputs.source_usages(source) {
-            let InputFile { path, opening } = inputs.file(usage);
+        for source_file in inputs.files_of_source(source) {
+            let InputFile { path, opening } = inputs.file(source_file);
             let known =
                 files.known_groups(&folder.input(path)?, opening).filter(|(pass, _)| !pass.groups.has_repeats());
             let Some((form, (grouped, input))) = settings.ballots.form.as_ref().zip(known) else { return Ok(None) };
@@ -40,13 +40,19 @@ pub(super) fn count(
             let (content, read_as) = ([&file.head.content[..], &rows].concat(), file.head.read_as.clone());
             let table = Bytes { path: path.clone(), content, read_as, ..Bytes::default() };
             let numbers = NumberFilter::new(NumberRetention::Distinct, 0);
-            let mut counter = CvrCounter::new(scope, settings, inputs, &[usage], numbers, (grouped.digests, options))?;
+            let mut counter = CvrCounter::new(
+                scope,
+                settings,
+                inputs,
+                &[source_file],
+                Pass { numbers, digests: grouped.digests, options },
+            )?;
             if !read_groups(&table, (&file.grouping, &groups), form, &mut counter)? {
                 return Ok(None);
             }
             let (readings, contests) = counter.finish(false);
             for reading in readings {
-                all.push((usage, grouped.read(input)?, reading));
+                all.push((source_file, grouped.read(input)?, reading));
             }
             found.extend(contests);
             passes.push((grouped, input));
@@ -58,7 +64,7 @@ pub(super) fn count(
 
 /// Returns `true` if the cells that the groups of a file lack cannot change how `form` reads any of its `rows`.
 fn fits(form: &Form, grouping: &Grouping, summary: &Summary, rows: u64) -> bool {
-    let voter = grouping.voter.map(|voter| voter.column).filter(|_| summary.voters == rows);
+    let voter = if summary.voters == rows { grouping.voter.map(|voter| voter.column) } else { None };
     let is_number = |pattern: &Vec<u8>| {
         pattern.is_ascii() && !pattern.contains(&b'"') && !may_label_total(&String::from_utf8_lossy(pattern))
     };

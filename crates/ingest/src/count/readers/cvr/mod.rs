@@ -17,7 +17,7 @@ use saylau_sources::ballots::Settings;
 use saylau_sources::ballots::seen::Seen;
 use saylau_sources::error::{Error, ErrorKind};
 
-use self::counter::CvrCounter;
+use self::counter::{CvrCounter, Pass};
 use self::numbers::{NumberFilter, NumberRetention};
 use super::source_rows::Counted;
 use crate::count::Input;
@@ -68,8 +68,11 @@ fn count_source(
     };
     let missing_is_blank = without_contest.map(|without| without == WithoutContest::Blank);
     let series = if settings.purpose == Purpose::Count { 0 } else { source + 1 };
-    let usages = inputs.source_usages(source);
-    let paths = usages.iter().map(|&usage| folder.input(inputs.path(usage))).collect::<Result<Vec<_>, _>>()?;
+    let source_files = inputs.files_of_source(source);
+    let paths = source_files
+        .iter()
+        .map(|&source_file| folder.input(inputs.path(source_file)))
+        .collect::<Result<Vec<_>, _>>()?;
     let form = settings.ballots.form.as_ref();
     let sets = match form {
         Some(_) => (0..paths.len()).map(|index| vec![index]).collect(),
@@ -77,32 +80,34 @@ fn count_source(
     };
     let read_set = |set: &Vec<usize>| -> Result<_, Error> {
         let file = |&index: &usize| ExportInput {
-            name: inputs.path(usages[index]).to_owned(),
+            name: inputs.path(source_files[index]).to_owned(),
             path: paths[index].clone(),
             opened: None,
         };
-        let set_usages: Vec<usize> = set.iter().map(|&index| usages[index]).collect();
+        let set_source_files: Vec<usize> = set.iter().map(|&index| source_files[index]).collect();
         let mut counter = CvrCounter::new(
             scope,
             settings,
             inputs,
-            &set_usages,
-            NumberFilter::new(retention, series),
-            (digests, options),
+            &set_source_files,
+            Pass { numbers: NumberFilter::new(retention, series), digests, options },
         )?;
-        let wanted = &inputs.file(set_usages[0]).opening;
+        let wanted = &inputs.file(set_source_files[0]).opening;
         let Some((system, read)) =
             read_by(form, set.iter().map(file).collect(), wanted, missing_is_blank, &mut counter)?
         else {
-            return Err(Error::new(ErrorKind::Setting, inputs.path(set_usages[0]), msg!("unsupported-export"))
+            return Err(Error::new(ErrorKind::Setting, inputs.path(set_source_files[0]), msg!("unsupported-export"))
                 .help(msg!("hint-supported-exports")));
         };
         if let Some(progress) = options.progress {
             progress(read.iter().map(|file| file.length).sum());
         }
         let (readings, contests) = counter.finish(system.has_members());
-        let readings =
-            set_usages.into_iter().zip(read).zip(readings).map(|((usage, file), reading)| (usage, file, reading));
+        let readings = set_source_files
+            .into_iter()
+            .zip(read)
+            .zip(readings)
+            .map(|((source_file, file), reading)| (source_file, file, reading));
         Ok((readings.collect::<Vec<_>>(), contests))
     };
     // Report the first error in file order, regardless of which thread failed first.
