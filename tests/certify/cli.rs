@@ -383,7 +383,8 @@ fn wrong_argument_suggests_correct_one() {
     fs::create_dir(scratch.path().join("town")).unwrap();
     fs::write(scratch.path().join("town/election.toml"), "").unwrap();
     check("verify town", "@election-not-result(command=saylau certify town --out town-result)");
-    check("tally council.csv --rule plurality --seats 1 --date 9/6/2024", "expected @noun-date() as year-month-day");
+    check("tally council.csv --rule plurality --seats 1 --date 9/6/2024", "the day and the month are ambiguous");
+    check("tally council.csv --rule plurality --seats 1 --date soon", "expected @noun-date() as year-month-day");
     check("init council.csv --out council.csv", "@out-requires-folder(path=council.csv)");
     check(
         "init council.csv --out village --rule plurality --seats three",

@@ -86,8 +86,9 @@ fn seats_are_read_from_any_layout() {
     assert_eq!([wide, stations].map(|text| seats_of(text, "")), ["Hill 4, River 4"; 2]);
     let renamed = wide.replace("constituency,seats", "district,mandates");
     assert_eq!(seats_of(&renamed, "--column constituency=district --column seats=mandates"), "Hill 4, River 4");
-    // With `--seats` the constituencies are added up.
-    assert_eq!(seats_of(DISTRICTS, "--others Others --seats 2"), "Hill 1, River 1");
+    assert_eq!(seats_of(DISTRICTS, "--others Others --seats 8"), seats_of(DISTRICTS, "--others Others"));
+    // Without the column the constituencies are added up.
+    assert_eq!(seats_of(DISTRICTS, "--others Others --seats 2 --column none=seats"), "Hill 1, River 1");
 }
 
 #[test]
@@ -110,7 +111,7 @@ fn invalid_settings_are_reported() {
         (DISTRICTS, "--others Others --list-threshold Others=3", "@name-matches-no-option()"),
         (DISTRICTS, "--others Others --list-threshold Marsh", "@invalid-list-threshold()"),
         (DISTRICTS, "--others Others --list-threshold Marsh=x", "Marsh=x"),
-        (DISTRICTS, "--others Others --seats 8 --column seats=2", "@seats-option-redundant()"),
+        (DISTRICTS, "--others Others --seats 7", "@seats-option-redundant()"),
     ] {
         let output = refused(text, options);
         assert!(output.contains_like(expected), "{options}: {output}");

@@ -127,3 +127,25 @@ fn non_interactive_run_does_not_prompt() {
         assert_eq!(code, Some(2), "{command}: {output}");
     }
 }
+
+#[test]
+fn roles_can_be_chosen_from_a_menu() {
+    let dir = Workdir::new();
+    dir.save("votes.csv", "Var1,Var2,Var3\nAsh,North,12\nElm,North,17\nAsh,South,22\nElm,South,7\n");
+    let mut terminal = Terminal::start(&dir, "saylau tally votes.csv --rule plurality --seats 1");
+    terminal.choose("choose what each column holds");
+    terminal.type_line("1\n4\n2");
+    let (code, output) = terminal.finish();
+    assert!(code == Some(0) && output.contains_like("@headline-elected(option=Ash)"), "{output}");
+}
+
+#[test]
+fn question_is_no_error_until_input_ends() {
+    let dir = Workdir::new();
+    dir.save("votes.csv", BALLOTS);
+    let mut terminal = Terminal::start(&dir, "saylau tally votes.csv");
+    assert!(!terminal.read_until("Answer: ").contains("error"));
+    terminal.screen.write_all(b"\x04").unwrap();
+    let (code, output) = terminal.finish();
+    assert!(code == Some(2) && output.contains("error"), "{output}");
+}

@@ -169,7 +169,11 @@ impl From<LangArg> for Language {
 
 /// Parses a date such as `2004-09-19` or `19.09.2004`.
 pub(crate) fn parse_date(text: &str) -> Result<Date, &'static str> {
-    values::day(text).ok_or("expected a date as year-month-day, such as 2004-09-19")
+    values::day(text).ok_or(if values::days(text).len() > 1 {
+        "the day and the month are ambiguous; write year-month-day, such as 2004-09-19"
+    } else {
+        "expected a date as year-month-day, such as 2004-09-19"
+    })
 }
 
 /// Parses a positive integer.

@@ -63,10 +63,14 @@ pub fn run(arguments: impl IntoIterator<Item = OsString>) -> ExitCode {
 /// This lets tests share one process, so `arguments` must not contain an option that applies to the whole process:
 /// `--quiet`, `--color`, `--max-bytes` or `--threads`.
 pub fn run_captured(arguments: &[OsString]) -> (i32, [Vec<u8>; 2]) {
-    output::capture(|| attempt(arguments).exit as i32)
+    output::capture(|| {
+        let Attempt { exit, report, .. } = attempt(arguments);
+        report();
+        exit as i32
+    })
 }
 
-/// Runs the command once, and prints its result or its error.
+/// Runs the command once, and prints its result.
 fn attempt(arguments: &[OsString]) -> Attempt {
     let wants_json = option_values(arguments, "--message-format").any(|format| format == "json");
     let colour = option_values(arguments, "--color").find_map(|colour| Colour::from_str(colour, false).ok());
@@ -92,22 +96,26 @@ fn attempt(arguments: &[OsString]) -> Attempt {
                 // If stderr is closed, there is nowhere to report the error.
                 let _ = if output::is_captured() { output::eprint(&error.to_string()) } else { error.print() };
             }
-            return Attempt { exit, language: Language::English, questions: Vec::new() };
+            return Attempt { exit, language: Language::English, questions: Vec::new(), report: Box::new(|| ()) };
         }
     };
     let format = arguments.message_format;
     let may_prompt = !arguments.no_input;
     match dispatch(arguments, raw_args) {
-        Ok(exit) => Attempt { exit, language, questions: Vec::new() },
+        Ok(exit) => Attempt { exit, language, questions: Vec::new(), report: Box::new(|| ()) },
         Err(failure) => {
-            print_failure(&failure, language, format);
             let questions =
                 if format == MessageFormat::Text && !failure.is_undecided() { failure.questions() } else { &[] };
-            if let Some(next) = advice::for_questions(questions, raw_args) {
-                let _ = output::eprint(&format!("{}\n", next.get(language)));
-            }
-            let questions = if may_prompt { questions.to_vec() } else { Vec::new() };
-            Attempt { exit: Exit::from_failure(&failure), language, questions }
+            let next = advice::for_questions(questions, raw_args);
+            let (exit, questions) =
+                (Exit::from_failure(&failure), if may_prompt { questions.to_vec() } else { Vec::new() });
+            let report = move || {
+                print_failure(&failure, language, format);
+                if let Some(next) = next {
+                    let _ = output::eprint(&format!("{}\n", next.get(language)));
+                }
+            };
+            Attempt { exit, language, questions, report: Box::new(report) }
         }
     }
 }

@@ -159,7 +159,8 @@ fn answers_and_options_settle_questions() {
     assert_eq!(votes(&answered(cancelled)), ["nation: Ash 2, Elm 1"]);
     let approval =
         import(ContestKind::Custom(CustomRule::Plurality { seats: 2 }), "choice\nAsh|Elm\nAsh\nOak|Ash\nElm\n");
-    assert_eq!(votes(&answered(approval.clone())), ["nation: Ash 1, Elm 1, Oak 0"]);
+    assert_eq!(votes(&answered(approval.clone())), ["nation: Ash 3, Elm 2, Oak 1"]);
+    assert_eq!(votes(&approval.clone().option("votes-each", "1")), ["nation: Ash 1, Elm 1, Oak 0"]);
     assert_eq!(votes(&approval.option("votes-each", "any")), ["nation: Ash 3, Elm 2, Oak 1"]);
 }
 

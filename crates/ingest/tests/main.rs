@@ -9,6 +9,7 @@ mod calendar;
 mod corrections;
 mod described;
 mod errors;
+mod evidence;
 mod folder;
 mod generated;
 mod import;

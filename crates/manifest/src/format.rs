@@ -546,6 +546,8 @@ pub struct NumbersFormat {
     pub decimal: Option<Spanned<String>>,
     #[serde(default, skip_serializing_if = "crate::values::is_default")]
     pub share: bool,
+    #[serde(default, skip_serializing_if = "crate::values::is_default")]
+    pub rounded: bool,
 }
 
 /// A field delimiter.

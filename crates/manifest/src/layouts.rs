@@ -124,8 +124,8 @@ use toml::Spanned;
 use toml::de::DeValue;
 
 use crate::ElectionFile;
-use crate::described::{self, TotalsFormat};
 use crate::sources::{ContestSelector, SourceContext, SourceSettings};
+use crate::totals::{self, TotalsFormat};
 use crate::values::OneOrMany;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -179,7 +179,7 @@ impl SourceFormat {
             kind: Option<Kind>,
             layout: Spanned<Name>,
         }
-        if table.get_ref().as_table().is_some_and(described::is_described) {
+        if table.get_ref().as_table().is_some_and(totals::is_described) {
             return Deserialize::deserialize(table.into_deserializer()).map(Self::Totals);
         }
         // To report a misspelt `layout` key at its position, let any layout reject it as unknown.
@@ -211,7 +211,7 @@ impl SourceFormat {
     /// Validates the source.
     pub(crate) fn read(self, context: &SourceContext) -> Result<SourceSettings, Error> {
         match self {
-            Self::Totals(source) => described::read(context, *source),
+            Self::Totals(source) => totals::read(context, *source),
             Self::Wide(source) => protocols::wide((context, source.span()), source.into_inner()),
             Self::Columns(source) => protocols::transposed((context, source.span()), source.into_inner()),
             Self::Long(source) => protocols::long((context, source.span()), source.into_inner()),

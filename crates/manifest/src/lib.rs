@@ -19,8 +19,6 @@ mod annulments;
 mod commission;
 mod contests;
 mod decisions;
-#[expect(missing_docs, reason = "the reference of `election.toml` documents the keys")]
-mod described;
 mod earlier;
 #[expect(missing_docs, reason = "the reference of `election.toml` documents the keys")]
 mod extra;
@@ -44,6 +42,8 @@ mod rule;
 mod source_keys;
 mod sources;
 pub mod threshold;
+#[expect(missing_docs, reason = "the reference of `election.toml` documents the keys")]
+mod totals;
 mod unstated;
 mod values;
 mod versions;
@@ -65,7 +65,6 @@ use toml::value::Datetime;
 
 pub use self::annulments::StatedAnnulment;
 pub use self::commission::StatedKey;
-pub use self::described::{Description, Lines, Rule, StationColumns};
 pub use self::earlier::earlier_results_to_toml;
 pub use self::extra::{ControlFigures, ExtraSettings};
 pub use self::format::{Assumption, CalendarFormat, DelimiterFormat, Original, Purpose, WithoutContest};
@@ -77,6 +76,7 @@ pub use self::sources::{
     BallotRules, ColumnsByOption, ContestMapping, ContestSelector, Layout, MarkSpellings, RegisterSettings,
     SourceSettings,
 };
+pub use self::totals::{Description, Lines, Rule, StationColumns};
 pub use self::unstated::Unstated;
 pub use self::values::{ForContests, Name};
 pub use self::versions::{Rank, Version, VersionChoice, VersionOrder, VersionSettings, VersionSource};

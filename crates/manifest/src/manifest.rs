@@ -14,7 +14,6 @@ pub use saylau_sources::opening::Encoding;
 pub use saylau_sources::row_rules::Cells;
 pub use toml::Spanned;
 
-pub use crate::described::{ColumnsFormat, DescribedKind, Lines, RulesFormat, TotalsFormat};
 pub use crate::extra::{BallotPaper, Columns, ControlFigures, LawFormat, ReadingFormat};
 pub use crate::format::*;
 pub use crate::layouts::ballots::{
@@ -25,6 +24,7 @@ pub use crate::layouts::protocols::{Accounts, Long, LongColumns, Transposed, Tra
 pub use crate::layouts::{Kind as SourceKind, Name as LayoutName, SourceFormat, Spellings};
 pub use crate::source_keys::SourceKeys;
 pub use crate::sources::ColumnsByOption;
+pub use crate::totals::{ColumnsFormat, DescribedKind, Lines, RulesFormat, TotalsFormat};
 pub use crate::values::{ForContests, Name, OneOrMany, date, day, unspanned};
 
 /// The nested keys whose tables get a header, such as `[source.columns]`. So do all top-level tables except names.

@@ -10,8 +10,8 @@ use serde::Deserialize;
 use toml::Spanned;
 
 use super::contests::{nation, new_contest};
-use super::described::TotalsFormat;
 use super::layouts::SourceFormat;
+use super::totals::TotalsFormat;
 use super::values::{Name, OneOrMany};
 use super::{Constituencies, ContestSettings, ElectionFile, Settings, sources};
 

@@ -33,6 +33,7 @@ pub(super) fn numbers(file: &ElectionFile, format: Option<&Spanned<NumbersFormat
         thousands: separator_char(file, format.get_ref().thousands.as_ref(), &[' ', ',', '.', '\''])?,
         decimal: separator_char(file, format.get_ref().decimal.as_ref(), &['.', ','])?,
         share: format.get_ref().share,
+        rounded: format.get_ref().rounded,
     };
     if numbers.thousands.is_some() && numbers.thousands == numbers.decimal {
         return Err(file.invalid(format, msg!("same-separator")));
@@ -83,6 +84,7 @@ impl NumbersFormat {
     pub fn from_numbers(numbers: Numbers) -> Option<Spanned<Self>> {
         let [thousands, decimal] = [numbers.thousands, numbers.decimal]
             .map(|mark| mark.map(|mark| crate::values::unspanned(mark.to_string())));
-        (numbers != Numbers::default()).then(|| crate::values::unspanned(Self { thousands, decimal, share: false }))
+        (numbers != Numbers::default())
+            .then(|| crate::values::unspanned(Self { thousands, decimal, share: false, rounded: numbers.rounded }))
     }
 }

@@ -11,7 +11,7 @@ use super::values::OptionalKey;
 use saylau_sources::error::Error;
 use saylau_tally::Rule;
 
-/// Validates a custom rule. A party list rule needs no `seats` if every constituency has its own (`each_has_seats`).
+/// Validates a custom rule. A rule needs no `seats` if every constituency has its own (`each_has_seats`).
 pub(super) fn read(
     file: &ElectionFile,
     format: &Spanned<RuleFormat>,
@@ -58,7 +58,9 @@ pub(super) fn read(
             base: base.ok_or_else(|| missing("base"))?,
             runoff: rule.runoff.value().ok_or_else(|| missing("runoff"))?,
         },
-        Rule::Plurality => CustomRule::Plurality { seats: seats.ok_or_else(|| missing("seats"))? },
+        Rule::Plurality => {
+            CustomRule::Plurality { seats: seats.or(each_has_seats.then_some(1)).ok_or_else(|| missing("seats"))? }
+        }
         Rule::Question => CustomRule::Question {
             quorum: rule.quorum.as_ref().map(|quorum| crate::threshold::read(file, quorum)).transpose()?,
             bar: bar.ok_or_else(|| missing("bar"))?,
@@ -78,7 +80,7 @@ pub(super) fn read(
             };
             CustomRule::Stv {
                 method,
-                seats: seats.ok_or_else(|| missing("seats"))?,
+                seats: seats.or(each_has_seats.then_some(1)).ok_or_else(|| missing("seats"))?,
                 ties: rule.ties.value().unwrap_or(ties),
                 reading,
             }

@@ -9,10 +9,10 @@ use saylau_tally::election::{Contest, Election};
 use saylau_tally::text::Id;
 use toml::Spanned;
 
-use super::described::Description;
 use super::format::{DelimiterFormat, OtherContests, Purpose, RegisterFormat, WithoutContest};
 use super::layouts::SourceFormat;
 use super::row_rules::rules;
+use super::totals::Description;
 use super::values::{ForContests, OneOrMany};
 use super::versions::{self, VersionSettings};
 use super::{Constituencies, ContestSettings, ElectionFile};

@@ -89,6 +89,12 @@ impl VersionOrder {
 fn parse_datetime(cell: &str) -> Option<DateTime> {
     let (day, time) = cell.split_once([' ', 'T']).unwrap_or((cell, "00:00"));
     let time = format!("{:0>5}", time.trim_start()).parse().ok()?;
+    // Stored elections were counted without short years and the names of months.
+    if day.contains(char::is_alphabetic)
+        || (day.contains(['.', '/']) && !day.split(['.', '/']).any(|part| part.len() == 4))
+    {
+        return None;
+    }
     Some(saylau_sources::values::day(day)?.to_datetime(time))
 }
 

@@ -122,6 +122,8 @@ pub struct Numbers {
     pub decimal: Option<char>,
     /// Whether a share in parentheses may follow the number, as in `1,234 (56.7)`.
     pub share: bool,
+    /// Whether a number within a billionth of a whole one is that number, as a spreadsheet shows it.
+    pub rounded: bool,
 }
 
 /// The spaces accepted as thousands separators: the ordinary one and the no-break ones.
@@ -140,6 +142,11 @@ impl Numbers {
             cell = without_share(cell);
         }
         if let Some((whole, fraction)) = self.decimal.and_then(|mark| cell.split_once(mark)) {
+            if self.rounded && fraction.len() > 9 && whole_number(fraction.as_bytes()).is_some() {
+                let is_all = |wanted: u8| fraction.bytes().take(9).all(|digit| digit == wanted);
+                let carry = b"09".iter().copied().position(is_all)?;
+                return whole_number(whole.as_bytes())?.checked_add(carry as u64);
+            }
             if fraction.is_empty() || fraction.bytes().any(|digit| digit != b'0') {
                 return None;
             }
@@ -240,7 +247,7 @@ mod tests {
         {
             assert_eq!(spaces.whole_number(wrong.as_bytes()), None, "{wrong}");
         }
-        let comma = Numbers { thousands: Some('.'), decimal: Some(','), share: false };
+        let comma = Numbers { thousands: Some('.'), decimal: Some(','), share: false, rounded: false };
         assert_eq!(comma.whole_number(b"1.234,00"), Some(1234));
         assert_eq!(comma.whole_number(b"1.234"), Some(1234));
         for wrong in ["1,234", "1.234,5", "1.234,", "1,0,0", ",0"] {
@@ -253,7 +260,7 @@ mod tests {
 
     #[test]
     fn trailing_share_is_ignored() {
-        let numbers = Numbers { thousands: Some(','), decimal: None, share: true };
+        let numbers = Numbers { thousands: Some(','), decimal: None, share: true, rounded: false };
         for right in ["1,234 (56.78)", "1,234(56,78 %)", "1,234 (5%)", "1,234"] {
             assert_eq!(numbers.whole_number(right.as_bytes()), Some(1234), "{right}");
         }

@@ -8,7 +8,7 @@ use crate::row_rules::{Numbers, SPACES};
 /// Returns the ways of writing whole numbers, the plainest first.
 pub fn formats() -> impl Iterator<Item = Numbers> {
     let with_decimals =
-        |thousands| [None, Some('.'), Some(',')].map(|decimal| Numbers { thousands, decimal, share: false });
+        |thousands| [None, Some('.'), Some(',')].map(|decimal| Numbers { thousands, decimal, ..Numbers::default() });
     // `1.000` is a thousand, and not one with three decimals.
     let all = [None, Some(' '), Some(','), Some('.'), Some('\'')].map(with_decimals);
     let by_decimal = (0..3).flat_map(move |decimal| all.map(|formats| formats[decimal]));
@@ -41,25 +41,79 @@ pub fn percentage(text: &str) -> Option<Decimal> {
     decimal(text, text.contains(','))
 }
 
+/// The names of the months in dates, in English, Russian and Kazakh.
+const MONTHS: [&str; 12] = [
+    "january января қаңтар",
+    "february февраля ақпан",
+    "march марта наурыз",
+    "april апреля сәуір",
+    "may мая мамыр",
+    "june июня маусым",
+    "july июля шілде",
+    "august августа тамыз",
+    "september сентября қыркүйек",
+    "october октября қазан",
+    "november ноября қараша",
+    "december декабря желтоқсан",
+];
+
+/// Parses a leading date such as `10 January 1999`, `Jan 10, 1999` or `10-Jan-1999`, and returns it with its length.
+fn named_day(text: &str) -> Option<(Date, usize)> {
+    let mut parts = text.split([' ', '-', ',', '.']).filter(|part| !part.is_empty());
+    let [first, second, year] = [parts.next()?, parts.next()?, parts.next()?];
+    let (day, month) = if first.starts_with(char::is_numeric) { (first, second) } else { (second, first) };
+    let (day, number) = (day.parse().ok()?, full_year(year)?);
+    let month = month.to_lowercase();
+    let (month, _) = (1..)
+        .zip(MONTHS)
+        .find(|(_, names)| names.split(' ').any(|name| name.starts_with(&month) && month.chars().count() > 2))?;
+    Some((Date::new(number, month, day).ok()?, text.substr_range(year)?.end))
+}
+
+/// Parses a year of four digits, or of two as POSIX does: 69 is 1969, and 68 is 2068.
+fn full_year(text: &str) -> Option<i16> {
+    match (text.len(), text.parse().ok()?) {
+        (4, year) => Some(year),
+        (2, year @ 69..) => Some(1900 + year),
+        (2, year @ 0..) => Some(2000 + year),
+        _ => None,
+    }
+}
+
+/// Parses the number by which a spreadsheet stores a day from 1982 to 2064, with or without a time.
+pub fn spreadsheet_day(text: &str) -> Option<Date> {
+    let number: i32 = text.split(['.', ',']).next()?.parse().ok().filter(|number| (30_000..60_000).contains(number))?;
+    Date::constant(1899, 12, 30).checked_add(jiff::Span::new().days(number)).ok()
+}
+
 /// Returns the part of a timestamp before its time of day.
 pub fn day_part(text: &str) -> &str {
-    text.split([' ', 'T']).next().unwrap_or(text).trim_end_matches(',')
+    named_day(text).map_or_else(
+        || text.split([' ', 'T']).next().unwrap_or(text).trim_end_matches(','),
+        |(_, length)| &text[..length],
+    )
 }
 
 /// Returns the days that a date or timestamp can mean: two if the month may come first.
 pub fn days(text: &str) -> Vec<Date> {
+    if let Some((day, _)) = named_day(text.trim()) {
+        return vec![day];
+    }
     let day = day_part(text.trim());
     let parts: Vec<&str> = day.split(['-', '.', '/']).collect();
     let orders = match parts[..] {
         [year, month, day] if year.len() == 4 => vec![(year, month, day)],
-        [first, second, year] if year.len() == 4 && day.contains('/') => {
+        [first, second, year] if day.contains('/') => {
             vec![(year, second, first), (year, first, second)]
+        }
+        [first, month, year] if day.len() == 8 && first.len() == 2 && year.len() == 2 && day.contains('.') => {
+            vec![(year, month, first)]
         }
         [day, month, year] if year.len() == 4 => vec![(year, month, day)],
         _ => Vec::new(),
     };
     let date = |(year, month, day): (&str, &str, &str)| {
-        Date::new(year.parse().ok()?, month.parse().ok()?, day.parse().ok()?).ok()
+        Date::new(full_year(year)?, month.parse().ok()?, day.parse().ok()?).ok()
     };
     let mut days: Vec<Date> = orders.into_iter().filter_map(date).collect();
     days.dedup();
@@ -93,8 +147,27 @@ mod tests {
     }
 
     #[test]
+    fn days_are_read_in_their_usual_forms() {
+        let right = Some(Date::constant(1999, 1, 24));
+        for text in [
+            "24.01.99",
+            "1/24/99",
+            "24 Jan 1999",
+            "January 24, 1999 10:15",
+            "24-Jan-99",
+            "24 января 1999",
+            "24 қаңтар 1999",
+        ] {
+            assert_eq!(day(text), right, "{text}");
+        }
+        assert_eq!(spreadsheet_day("36184.5"), right);
+        assert_eq!(day_part("24 Jan 1999 10:15"), "24 Jan 1999");
+        assert_eq!(["1-1-19", "1.2.10", "Marion 12-34"].map(day), [None; 3]);
+    }
+
+    #[test]
     fn ambiguous_date_is_rejected() {
-        let days = ["2004-09-19", "19.9.2004", "9/19/2004", "3/4/2004", "31.02.2004", "19.09.04"].map(day);
+        let days = ["2004-09-19", "19.9.2004", "9/19/2004", "3/4/2004", "31.02.2004", "3/4/04"].map(day);
         let right = Some(Date::constant(2004, 9, 19));
         assert_eq!(days, [right, right, right, None, None, None]);
     }

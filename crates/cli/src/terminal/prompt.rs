@@ -25,17 +25,20 @@ pub(crate) struct Attempt {
     pub language: Language,
     /// The questions that stopped the command and may be asked.
     pub questions: Vec<Question>,
+    /// Prints why the command stopped. It is only called if the questions are not answered.
+    pub report: Box<dyn FnOnce()>,
 }
 
 /// Calls `attempt` until no question is left or the user stops. If any was answered, prints the command with the answers.
 pub(crate) fn run_with_answers(typed: &[OsString], attempt: fn(&[OsString]) -> Attempt) -> Exit {
     let mut arguments = typed.to_vec();
     loop {
-        let Attempt { exit, language, questions } = attempt(&arguments);
+        let Attempt { exit, language, questions, report } = attempt(&arguments);
         // Treat a terminal I/O error as no answer.
         if ask_all(&questions, &mut arguments, language).unwrap_or(false) {
             continue;
         }
+        report();
         if arguments != typed {
             let (text, command) = (msg!("repeat-answers-command"), shell_join(&arguments[1..]));
             // The command is not wrapped, so that it can be copied.
@@ -53,7 +56,7 @@ fn ask_all(questions: &[Question], arguments: &mut Vec<OsString>, language: Lang
         return Ok(false);
     }
     let Some(command) = subcommand(arguments) else { return Ok(false) };
-    let mut chosen: Vec<&Answer> = Vec::new();
+    let (mut chosen, mut is_answered) = (Vec::<&Answer>::new(), false);
     for question in questions {
         let answers = question.answers();
         let is_chosen = |answer: &Answer| chosen.iter().any(|other| other.options().eq(answer.options()));
@@ -61,22 +64,27 @@ fn ask_all(questions: &[Question], arguments: &mut Vec<OsString>, language: Lang
             continue;
         }
         loop {
-            let Some(answer) = choose(question, language)? else { return Ok(false) };
-            let answered = with_options(arguments, &command, &fill_in(answer)?);
+            let Some(number) = choose(question, language)? else { return Ok(false) };
+            let options = match answers.get(number) {
+                Some(answer) => fill_in(answer)?,
+                None => choose_roles(question, language)?,
+            };
+            let answered = with_options(arguments, &command, &options);
             match command_line().try_get_matches_from(&answered) {
                 Ok(_) => {
                     *arguments = answered;
-                    chosen.push(answer);
+                    chosen.extend(answers.get(number));
+                    is_answered = true;
                     break;
                 }
                 Err(error) => eprint(&format!("{}\n", error.to_string().lines().next().unwrap_or_default()))?,
             }
         }
     }
-    if !chosen.is_empty() {
+    if is_answered {
         eprint("\n")?;
     }
-    Ok(!chosen.is_empty())
+    Ok(is_answered)
 }
 
 /// Returns `true` if an argument names a pipe or a device, which cannot be read a second time.
@@ -95,25 +103,66 @@ fn subcommand(arguments: &[OsString]) -> Option<Command> {
     program.find_subcommand(name).cloned()
 }
 
-/// Lets the user choose an answer by its number. Returns `None` if they stop. There is no default, so that pressing
+/// Lets the user choose an answer, and returns its index. The one after the last is to choose the roles. Returns `None` if they stop. There is no default, so that pressing
 /// Enter cannot dismiss a question.
-fn choose(question: &Question, language: Language) -> io::Result<Option<&Answer>> {
+fn choose(question: &Question, language: Language) -> io::Result<Option<usize>> {
     let answers = question.answers();
     let line = |(number, answer): (usize, &Answer)| {
         let options: Vec<OsString> = answer.options().flat_map(|(name, value)| option_args(name, value)).collect();
         format!("  {number}  {} ({})", answer.meaning(language), shell_join(&options))
     };
     let stop = format!("  0  {}", msg!("choice-stop").get(language));
-    let lines = iter::once(question.text(language).to_owned()).chain((1..).zip(answers).map(line)).chain([stop]);
+    let last = answers.len() + usize::from(!question.columns().is_empty());
+    let roles = (last > answers.len()).then(|| format!("  {last}  {}", msg!("choice-choose-roles").get(language)));
+    let columns = question.columns().iter().map(|column| column.get(language).to_owned());
+    let lines = iter::once(question.text(language).to_owned())
+        .chain(columns)
+        .chain((1..).zip(answers).map(line))
+        .chain(roles)
+        .chain([stop]);
     eprint(&format!("\n{}\n", lines.map(|line| visible(&line).into_owned()).collect::<Vec<_>>().join("\n")))?;
+    Ok(read_number(msg!("prompt-answer").get(language), last, language)?.checked_sub(1))
+}
 
-    let parse = |text: &str| text.trim().parse::<usize>().ok().filter(|number| *number <= answers.len());
-    let hint = msg!("prompt-number-range", last = answers.len());
-    let text: String = Input::new()
-        .with_prompt(msg!("prompt-answer").get(language))
-        .validate_with(|text: &String| parse(text).map(drop).ok_or(hint.get(language)))
-        .interact_text()?;
-    Ok(parse(&text).and_then(|number| number.checked_sub(1)).map(|index| &answers[index]))
+/// Reads a number from 0 to `last`. Fails at the end of input.
+fn read_number(prompt: &str, last: usize, language: Language) -> io::Result<usize> {
+    loop {
+        eprint(&format!("{prompt}: "))?;
+        let line = io::stdin().lines().next().ok_or(io::ErrorKind::UnexpectedEof)??;
+        match line.trim().parse() {
+            Ok(number) if number <= last => return Ok(number),
+            _ => eprint(&format!("{}\n", msg!("prompt-number-range", last).get(language)))?,
+        }
+    }
+}
+
+/// Lets the user choose a role for each column, and returns the options that state them.
+fn choose_roles(question: &Question, language: Language) -> io::Result<Vec<(&'static str, String)>> {
+    let roles = [
+        ("none", msg!("choice-not-needed")),
+        ("choice", msg!("menu-choice")),
+        ("votes", msg!("menu-votes")),
+        ("option", msg!("menu-option")),
+        ("station", msg!("menu-station")),
+        ("constituency", msg!("menu-constituency")),
+        ("region", msg!("menu-region")),
+        ("ballot", msg!("menu-ballot")),
+        ("voter", msg!("menu-voter")),
+        ("weight", msg!("menu-weight")),
+        ("invalid", msg!("choice-spoilt-ballots")),
+        ("on_list", msg!("menu-on-list")),
+    ];
+    let lines: Vec<String> = (0..)
+        .zip(&roles)
+        .map(|(number, (_, meaning)): (usize, _)| format!("{number:>4}  {}\n", meaning.get(language)))
+        .collect();
+    eprint(&format!("\n{}", lines.concat()))?;
+    let mut columns = vec![Vec::new(); roles.len()];
+    for (position, line) in (1_usize..).zip(question.columns()) {
+        columns[read_number(visible(line.get(language)).trim(), roles.len() - 1, language)?].push(position.to_string());
+    }
+    let stated = roles.iter().zip(columns).filter(|(_, columns)| !columns.is_empty());
+    Ok(stated.map(|((role, _), columns)| ("column", format!("{role}={}", columns.join(",")))).collect())
 }
 
 /// Returns the options of an answer, with the user's value for each placeholder.

@@ -14,13 +14,16 @@ pub fn number_format<'c>(cells: impl Iterator<Item = &'c str>) -> Numbers {
     let has_ungrouped = plain.iter().any(|cell| cell.len() > 3);
     let fitting = formats().filter(|format| !(has_ungrouped && matches!(format.thousands, Some('.' | ','))));
     let misses = |format: &Numbers| marked.iter().filter(|cell| format.whole_number(cell.as_bytes()).is_none()).count();
-    fitting.min_by_key(misses).unwrap_or_default()
+    fitting
+        .chain([Numbers { decimal: Some('.'), rounded: true, ..Numbers::default() }])
+        .min_by_key(misses)
+        .unwrap_or_default()
 }
 
 /// Returns `true` if a cell is a number of any kind, such as `-3`, `47.5` or `12 %`.
 pub(crate) fn is_numeric(cell: &str) -> bool {
     let is_sign = |letter: char| letter.is_whitespace() || ".,%'".contains(letter);
-    let digits = cell.trim_start_matches(['-', '+']);
+    let digits = cell.trim_start_matches(['-', '+', '−']);
     digits.contains(|letter: char| letter.is_ascii_digit())
         && digits.chars().all(|letter| letter.is_ascii_digit() || is_sign(letter))
         && days(cell).is_empty()
@@ -43,6 +46,12 @@ pub(crate) fn mark(cell: &str) -> Option<bool> {
 /// Returns `true` if a cell is an email address.
 pub(crate) fn is_address(cell: &str) -> bool {
     cell.split_once('@').is_some_and(|(user, host)| !user.is_empty() && host.contains('.') && !cell.contains(' '))
+}
+
+/// Returns `true` if a cell is a date or a time of day.
+pub(crate) fn is_time(cell: &str) -> bool {
+    let is_clock = cell.contains(':') && cell.split(':').all(|part| part.parse::<u8>().is_ok());
+    is_clock || !days(cell).is_empty()
 }
 
 #[cfg(test)]

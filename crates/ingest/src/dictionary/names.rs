@@ -32,3 +32,9 @@ pub(crate) fn is_mixed_case(name: &str) -> bool {
 pub(crate) fn is_contender(name: &str) -> bool {
     words::option_role(name) == OptionRole::Contender && !words::is(name, "others")
 }
+
+/// Returns `true` if a name ends in two initials, as `Ким В.П.` does.
+pub(crate) fn has_initials(name: &str) -> bool {
+    let end: Vec<char> = name.chars().rev().filter(|letter| *letter != ' ').take(5).collect();
+    matches!(end[..], ['.', second, '.', first, last] if first.is_uppercase() && second.is_uppercase() && last.is_lowercase())
+}

@@ -221,7 +221,13 @@ pub(crate) fn match_header(header: &str) -> Option<(Role, Match)> {
         let is_line = terms == all || (all > 4 && 2 * terms >= all);
         Some((role, if is_line && matches!(role, Role::Account(_)) { Match::Whole } else { Match::Part }))
     };
-    documented().or_else(with_ending).or_else(whole).or_else(part)
+    // `Үміткер / Candidate` says the same in two languages.
+    let bilingual = || {
+        let (one, other) = header.split_once(" / ")?;
+        let role = exact_role(one)?;
+        (exact_role(other) == Some(role)).then_some((role, Match::Whole))
+    };
+    documented().or_else(with_ending).or_else(whole).or_else(bilingual).or_else(part)
 }
 
 /// Returns the role that a header suggests.

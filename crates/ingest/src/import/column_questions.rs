@@ -7,14 +7,15 @@ use super::reading::TableReading;
 use super::request::Request;
 use super::roles::has_marks;
 use super::shape::{are_rows_distinct, unknown_figures};
-use crate::dictionary::cells::{figure, mark};
+use crate::dictionary::cells::{figure, is_time, mark};
 use crate::dictionary::role::Role;
 use crate::dictionary::words::{self, Match};
 use crate::questions::Check;
-use crate::questions::asker::{Asker, listed};
+use crate::questions::asker::{Asker, listed, role_name};
 use crate::questions::columns::ignore;
 use crate::questions::question::{Answer, Argument, Question};
 use crate::table::Table;
+use crate::table::evidence::{is_signed, possible_choices};
 use crate::table::figures::{figures, is_descriptive, sums};
 
 /// Shows the columns with samples, and proposes their roles.
@@ -29,7 +30,7 @@ pub(crate) fn ask_for_roles(table: &Table, asker: &mut Asker) {
     let is_text = |column: &usize| {
         !table.has_numbers(*column) && !table.filled(*column).is_empty() && !is_descriptive(table, *column)
     };
-    let text: Vec<usize> = table.open_columns().into_iter().filter(is_text).collect();
+    let text = table.open_where(|column| is_text(column) && !table.mostly(*column, is_time));
     let option = |role, columns: &[usize]| table.column_option(role, columns);
     let has_choice = table.has(Role::Choice) || table.has(Role::Party);
     let has_place = !table.columns_where(Role::is_place).is_empty();
@@ -44,6 +45,12 @@ pub(crate) fn ask_for_roles(table: &Table, asker: &mut Asker) {
     };
     let mut answers = Vec::new();
     if figures.len() > 1 && !has_choice {
+        if text.is_empty()
+            && !has_place
+            && figures.iter().all(|column| !words::has(&table.headers[*column], "identifier"))
+        {
+            answers.push(table.answer(Role::Option, &figures, msg!("choice-all-candidates")));
+        }
         let (place, votes) = text.first().map_or((figures[0], &figures[1..]), |place| (*place, &figures[..]));
         let stated = if has_place {
             vec![option(Role::Option, &figures)]
@@ -63,17 +70,24 @@ pub(crate) fn ask_for_roles(table: &Table, asker: &mut Asker) {
             answers.push(Answer::new(stated, msg!("choice-columns-are-places")));
         }
     }
-    let repeated: Vec<usize> = text
-        .iter()
-        .copied()
-        .filter(|column| !has_choice && table.filled(*column).len() < table.counted.len())
-        .collect();
-    for column in repeated.iter().take(4) {
-        answers.push(table.answer(
-            Role::Choice,
-            &[*column],
-            msg!("choice-rows-are-ballots", column = table.label(*column)),
-        ));
+    let mut repeated = if has_choice { Vec::new() } else { possible_choices(table) };
+    let as_ballots = repeated.iter().take(4).map(|column| {
+        table.answer(Role::Choice, &[*column], msg!("choice-rows-are-ballots", column = table.label(*column)))
+    });
+    let are_ballots_likelier = table.identifies_ballots()
+        || (figures.len() < 2
+            && !table.has(Role::Votes)
+            && table.counted.len() > 2 * table.joined(&repeated).values.len());
+    let at = if are_ballots_likelier { 0 } else { answers.len() };
+    answers.splice(at..at, as_ballots);
+    repeated.sort_unstable();
+    if let ([], [column], false) = (&repeated[..], &figures[..], has_choice)
+        && 2 * table.filled(*column).len() < table.counted.len()
+    {
+        answers.insert(
+            0,
+            table.answer(Role::Choice, &[*column], msg!("choice-rows-are-ballots", column = table.label(*column))),
+        );
     }
     if repeated.len() > 1 {
         answers.push(table.answer(Role::Choice, &repeated, msg!("choice-columns-are-contests")));
@@ -84,13 +98,14 @@ pub(crate) fn ask_for_roles(table: &Table, asker: &mut Asker) {
     if has_choice && !figures.is_empty() {
         answers.push(table.answer(Role::None, &figures, msg!("choice-figures-not-needed")));
     }
-    if answers.is_empty() {
+    let has_no_reading = answers.is_empty();
+    answers.extend(asker.skip_table(table));
+    if has_no_reading {
         answers.push(Answer::new([Argument::placeholder("column", "choice=N")], msg!("choice-choice-column")));
     }
     if table.head.header.is_empty() || !table.head.titles.is_empty() {
         answers.push(Answer::new([Argument::placeholder("header", "N")], msg!("choice-header-line")));
     }
-    answers.extend(asker.skip_table(table));
     answers.push(Answer::advice(msg!("hint-save-plain-table")));
     let text = if table.head.header.is_empty() {
         msg!("ask-headerless-layout")
@@ -114,7 +129,7 @@ pub(crate) fn ask_which(table: &Table, role: Role, rivals: &[usize], asker: &mut
     let text = msg!(
         "ask-role-column",
         columns = listed(rivals.iter().map(|column| table.headers[*column].as_str())),
-        role = role.name()
+        role = role_name(role)
     );
     asker.ask(Check::Reading, table.header_place(), text, rivals.iter().take(4).map(only).chain(all));
 }
@@ -156,6 +171,7 @@ pub(crate) fn check_candidates(table: &Table, asker: &mut Asker) {
     let as_candidates = all_candidates(table, &options);
     let all = sums(table, &options);
     let columns: Vec<Vec<u128>> = options.iter().map(|column| figures(table, *column)).collect();
+    check_neighbours(table, &options, &columns, asker);
     for (index, &column) in options.iter().enumerate() {
         let (header, own) = (&table.headers[column], &columns[index]);
         let sums_neighbours =
@@ -188,7 +204,7 @@ pub(crate) fn check_candidates(table: &Table, asker: &mut Asker) {
             }
             _ => continue,
         };
-        let stated = role.map(|role| table.answer(role, &[column], msg!("choice-is-figure", likely = role.name())));
+        let stated = role.map(|role| table.answer(role, &[column], msg!("choice-is-figure", likely = role_name(role))));
         asker.ask(
             Check::Reading,
             table.header_place(),
@@ -201,6 +217,8 @@ pub(crate) fn check_candidates(table: &Table, asker: &mut Asker) {
 /// Asks about candidates whose headers fall into groups, such as contests, rounds or ways of voting.
 pub(crate) fn check_groups(table: &Table, is_proven: bool, asker: &mut Asker) {
     let options = table.columns(Role::Option);
+    // `ash_votes` and `elm_votes` only say what their figures are.
+    let is_votes = |part: &str| words::exact_role(part) == Some(Role::Votes) || words::is(part, "result");
     let is_series = |part: &str| part.chars().count() < 2 || figure(part).is_some();
     let parts = |column: &usize| {
         let header = table.headers[*column].as_str();
@@ -212,9 +230,10 @@ pub(crate) fn check_groups(table: &Table, is_proven: bool, asker: &mut Asker) {
             let rest = table.headers[*other].strip_prefix(&table.headers[*one]);
             !is_proven && rest.is_some_and(|rest| rest.starts_with([' ', '_']))
         };
-        let share_a_part = parts(one)
-            .zip(parts(other))
-            .is_some_and(|(one, other)| one.0 == other.0 && !is_series(one.1) || one.1 == other.1 && !is_proven);
+        let share_a_part = parts(one).zip(parts(other)).is_some_and(|(one, other)| {
+            one.0 == other.0 && !is_series(one.1) && !is_votes(one.0)
+                || one.1 == other.1 && !is_proven && !is_votes(one.1)
+        });
         one != other && (share_a_part || extends())
     };
     let above = table.head.titles.iter().chain(&table.head.header).rev().nth(1);
@@ -311,4 +330,54 @@ pub(crate) fn check_strict(table: &Table, request: &Request, asker: &mut Asker) 
 
 fn all_candidates(table: &Table, columns: &[usize]) -> Answer {
     table.answer(Role::Option, columns, msg!("choice-all-candidates"))
+}
+
+/// Asks about a column among the candidates that only its header sets apart from them.
+fn check_neighbours(table: &Table, options: &[usize], votes: &[Vec<u128>], asker: &mut Asker) {
+    let (Some(&first), Some(&last)) = (options.first(), options.last()) else { return };
+    let total = |figures: &[u128]| figures.iter().sum::<u128>();
+    for column in first.saturating_sub(1)..table.width().min(last + 2) {
+        let header = &table.headers[column];
+        if !table.has_numbers(column) || options.contains(&column) || asker.is_confirmed_name(header) {
+            continue;
+        }
+        let own = figures(table, column);
+        let may_be_candidate = match table.roles[column] {
+            None => {
+                let is_margin = (0..own.len()).all(|row| {
+                    let mut votes: Vec<u128> = votes.iter().map(|figures| figures[row]).collect();
+                    votes.sort_unstable();
+                    matches!(votes[..], [.., second, most] if most - second == own[row])
+                });
+                words::is(header, "descriptive-figure")
+                    && !words::has(header, "not-a-name")
+                    && !is_margin
+                    && !is_signed(table, column)
+                    && table
+                        .filled(column)
+                        .iter()
+                        .all(|value| table.numbers.whole_number(value.text.as_bytes()).is_some())
+            }
+            Some(Role::Account(Account::Invalid | Account::Blank)) => {
+                table.is_inferred[column]
+                    && (first..last).contains(&column)
+                    && votes.iter().any(|votes| total(votes) < total(&own))
+            }
+            Some(_) => false,
+        };
+        if may_be_candidate {
+            let mut all = [options, &[column]].concat();
+            all.sort_unstable();
+            let other = table.roles[column].map_or_else(
+                || ignore(table, column),
+                |role| table.answer(role, &[column], msg!("choice-spoilt-ballots")),
+            );
+            asker.ask(
+                Check::Reading,
+                table.header_place(),
+                msg!("ask-column-candidate", column = table.label(column)),
+                [all_candidates(table, &all), other],
+            );
+        }
+    }
 }

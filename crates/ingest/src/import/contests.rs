@@ -14,7 +14,7 @@ use super::papers::OtherContests;
 use super::votes::Vote;
 use super::{Answer, Argument, ImportError, Request, Role, group_by, places};
 use crate::count::row_set::RowSet;
-use crate::dictionary::names::{is_contender, is_mixed_case, kazakh_letters, key};
+use crate::dictionary::names::{has_initials, is_contender, is_mixed_case, kazakh_letters, key};
 use crate::dictionary::words;
 use crate::questions::asker::Confirm;
 use crate::questions::{Asker, Check, listed};
@@ -416,7 +416,11 @@ fn by_vote<'t>(parts: Vec<Part<'t>>, request: &Request, paper: &Paper, asker: &m
                 line.map(|line| line.constituency.is_none())
             } else if part.vote.is_for_parties || says_lists != says_people {
                 Some(part.vote.is_for_parties || says_lists)
-            } else if part.table.has(Role::Party) {
+            } else if part.contenders().filter(|name| words::has(name, "party-word")).count() > 1 {
+                Some(true)
+            } else if part.table.has(Role::Party)
+                || (part.contenders().count() > 1 && part.contenders().all(has_initials))
+            {
                 Some(false)
             } else {
                 places::has_own_names(part).filter(|has_own| *has_own).map(|_| false)

@@ -166,6 +166,7 @@ fn is_about_voter(table: &Table, column: usize) -> bool {
     let is_short = header.split(' ').count() < 4 && !header.ends_with('?');
     is_known
         || words::is(header, "name")
+        || (words::has(header, "declaration") && table.values(column).len() == 1)
         || (is_short && is_descriptive(table, column) && !words::is(header, "office"))
         || table.mostly(column, |cell| is_address(cell) || (cell.contains(':') && !days(cell).is_empty()))
 }

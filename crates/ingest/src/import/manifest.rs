@@ -137,7 +137,10 @@ impl Draft {
         let is_local_list = contest.kind == Kind::Maslikhat && contest.is_for_lists;
         let kind = contest.kind.of_contest(is_local_list);
         match choices.seats {
-            Some(seats) if contest.papers.iter().any(|paper| paper.seats.is_some()) => {
+            Some(seats)
+                if contest.papers.iter().any(|paper| paper.seats.is_some_and(|own| own != seats))
+                    && contest.papers.iter().filter_map(|paper| paper.seats).fold(0, u64::saturating_add) != seats =>
+            {
                 return Err(msg!("seats-option-redundant", seats));
             }
             None if is_local_list => return Err(msg!("maslikhat-seats-missing")),

@@ -1,6 +1,6 @@
 //! Turns files and options into an `election.toml`, or into questions.
 //!
-//! [`import`] plans once and never retries:
+//! [`import`] plans once. If it must ask how to read a table, `trials` runs the same steps for each answer.
 //!
 //! 1. `tables` opens each file or sheet, and reads its rows.
 //! 2. `roles` gives each column its role, and `shape` decides what a row holds.
@@ -35,6 +35,7 @@ mod side_table;
 pub(crate) mod sources;
 mod tables;
 pub(crate) mod totals;
+mod trials;
 mod versions;
 pub(crate) mod votes;
 
@@ -180,6 +181,17 @@ pub(crate) fn import_with(
     request: &Request,
     amend: &dyn Fn(&mut ElectionFormat) -> Result<(), Message>,
 ) -> Result<Imported, ImportError> {
+    let mut imported = import_once(request, amend);
+    if let Err(ImportError::Questions(questions)) = &mut imported {
+        trials::try_answers(questions, request);
+    }
+    imported
+}
+
+fn import_once(
+    request: &Request,
+    amend: &dyn Fn(&mut ElectionFormat) -> Result<(), Message>,
+) -> Result<Imported, ImportError> {
     let reading = remembered::inherit(request)?;
     let request = &Request { reading: &reading, ..request.clone() };
     let (paper, mut asker) = (Paper::new(request), request.asker());
@@ -225,6 +237,7 @@ pub(crate) fn import_with(
     let count = request.passes.load(&draft.counted_toml(), &files, &request.options);
     if let Ok(loaded) = &count {
         questions::check_count(loaded, &draft.format, &tables, &mut asker);
+        parts::check_votes_each(loaded, request, &tables[0], &mut asker);
     }
     asker.finish()?;
     let has_ballots = tables.iter().any(Table::contains_ballots);

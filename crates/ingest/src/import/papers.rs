@@ -48,6 +48,15 @@ pub(crate) fn fill(
     let is_given = paper.is_given() && (is_listed || !is_one_of_several);
     let has_local_lines = (!contest.is_for_lists || request.has_local_seats) && request.has_local_papers();
     let lines = known_lines(first, if is_given { request.paper } else { &[] }, has_local_lines);
+    if request.reading.is_strict && lines.is_empty() && !request.choices.is_question() && !request.paper.is_empty() {
+        let names = listed(found.iter().flat_map(|(_, names)| names).map(|found| found.name));
+        asker.ask(
+            Check::ChoiceUnknown,
+            contest.parts[0].table.name(),
+            msg!("strict-paper-lacks-contest", names),
+            [Answer::give_paper()],
+        );
+    }
     let is_runoff = first.is_some() || request.is_paper_of_first_round;
     let by_place: FxHashMap<String, usize> =
         lines.iter().enumerate().map(|(index, (place, _))| (key(place), index)).collect();

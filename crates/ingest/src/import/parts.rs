@@ -1,31 +1,36 @@
 //! Checks that the tables of a contest hold different votes of one kind, and that a ballot has one choice.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{Hash, Hasher};
 
 use rustc_hash::{FxHashMap, FxHasher};
 use saylau_i18n::message::{Message, msg};
 use saylau_sources::ballots::groups::pattern;
 use saylau_sources::form::ValueKind;
-use saylau_tally::count::Account;
+use saylau_tally::count::{Account, Count};
 use saylau_tally::election::Role as OptionRole;
 use saylau_tally::{Kind, Rule};
 
 use super::contests::{Contest, Part};
 use super::paper::Meaning;
 use super::places::distinct;
-use super::{Answer, Argument, Request, Role};
+use super::{Answer, Argument, Request, Role, sources};
+use crate::count::loaded::Loaded;
+use crate::dictionary::cells::is_nothing;
 use crate::dictionary::names::key;
 use crate::dictionary::words;
 use crate::questions::asker::{Confirm, with_option};
-use crate::questions::{Asker, Check};
+use crate::questions::{Asker, Check, listed};
+use crate::table::figures::is_descriptive;
 use crate::table::filter::RowFilter;
+use crate::table::head::TrimmedRow;
 use crate::table::paths::file_name;
 use crate::table::{Shape, Table};
 
 pub(crate) fn check(contest: &Contest, request: &Request, asker: &mut Asker) {
     check_overlaps(contest, request, asker);
+    check_years(contest, asker);
     for part in &contest.parts {
         check_rejected(part, request, asker);
         check_namesakes(part, asker);
@@ -35,6 +40,11 @@ pub(crate) fn check(contest: &Contest, request: &Request, asker: &mut Asker) {
 
         if !part.contains_ballots() {
             check_unnamed(part, asker);
+            check_lines_with_party(part, asker);
+            if !request.reading.is_missing_zero && !contest.is_runoff {
+                check_empty_columns(part, asker);
+            }
+            check_repeated_places(part, contest, asker);
         } else if contest.kind == Kind::Custom
             && request.choices.votes_each.is_none()
             && !contest.is_ranked
@@ -130,11 +140,18 @@ fn check_one_choice(part: &Part, request: &Request, asker: &mut Asker) {
     };
     if most > 1 && part.vote.question.holds != ValueKind::Scores {
         let allowed = request.choices.seats.filter(|seats| *seats > 1).unwrap_or(most as u64);
-        let answers = [
+        let mut answers = [
             with_option("votes-each", 1, msg!("choice-one-mark")),
             with_option("votes-each", allowed, msg!("choice-up-to", allowed)),
             with_option("votes-each", "any", msg!("choice-any-number")),
         ];
+        // Few voters spoil their ballot.
+        let ballots = |least: usize| {
+            part.rows.iter().filter(|row| choices(*row) >= least).map(|row| part.table.rows.counts.at(row)).sum::<u64>()
+        };
+        if 5 * ballots(2) > ballots(1) {
+            answers.swap(0, 1);
+        }
         asker.ask(Check::VotesEach, part.table.place(row), msg!("ask-marks-allowed", most), answers);
     }
 }
@@ -177,7 +194,13 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
     let is_stated = |table: &Table| table.roles[table.width()..].iter().any(Option::is_some);
     let has_places = |part: &Part| part.station.iter().any(|column| *column < part.table.width());
     let mut ask = |earlier: &Part, later: &Part, text: Message, meaning: Option<Message>| {
-        let skipped = [later, earlier]
+        // A later version is the likelier one to count.
+        let order = if fingerprint(earlier) == fingerprint(later) || earlier.table.head.path != later.table.head.path {
+            [later, earlier]
+        } else {
+            [earlier, later]
+        };
+        let skipped = order
             .map(|part| Answer::new([part.table.skip_table()], msg!("choice-leave-out", file = part.table.head.name)));
         let name = later.table.head.opening.sheet.clone().unwrap_or_else(|| file_name(&later.table.head.path));
         let apart = (contest.kind == Kind::Custom || contest.kind == Kind::Referendum)
@@ -271,5 +294,140 @@ fn check_unnamed(part: &Part, asker: &mut Asker) {
         let skipped = Answer::new([part.table.skip_option(part.vote.column_of(label), "")], msg!("choice-skip-value"));
         let answers = [with_option("invalid", "", msg!("choice-spoilt-ballots")), skipped];
         asker.ask(Check::OddName, part.place_of(label), msg!("ask-unnamed-votes"), answers);
+    }
+}
+
+/// Asks if the titles of two tables name different years.
+fn check_years(contest: &Contest, asker: &mut Asker) {
+    let years = |part: &Part| -> BTreeSet<u16> {
+        let words =
+            part.table.head.titles.iter().flat_map(TrimmedRow::filled).flat_map(|cell| cell.split([' ', '.', ',']));
+        words.filter_map(|word| word.parse().ok()).filter(|year| (1990..2050).contains(year)).collect()
+    };
+    let mut dated = contest.parts.iter().map(|part| (part, years(part))).filter(|(_, years)| !years.is_empty());
+    // A year may also be the number of a station, but then each table has its own.
+    let Some((first, usual)) = dated.next() else { return };
+    let (same, other): (Vec<_>, Vec<_>) = dated.partition(|(_, years)| !years.is_disjoint(&usual));
+    if let [(part, _), ..] = other[..]
+        && (!same.is_empty() || other.len() == 1 && first.station.iter().any(|column| *column < first.table.width()))
+    {
+        let skipped = Answer::new([part.table.skip_table()], msg!("choice-skip-file"));
+        let text = msg!("ask-other-year", file = first.table.head.name);
+        asker.doubt(
+            Check::SeveralVotes,
+            part.table.name(),
+            text,
+            [skipped],
+            Confirm { subject: "years", meaning: msg!("choice-one-vote") },
+        );
+    }
+}
+
+/// Asks about a label such as `Blank` that has a party, as only the candidates have.
+fn check_lines_with_party(part: &Part, asker: &mut Asker) {
+    let (table, Some(party), [choice]) = (part.table, part.table.column(Role::Party), &part.vote.columns()[..]) else {
+        return;
+    };
+    let is_party = |row: usize| {
+        let cell = table.cell(row, party);
+        !is_nothing(cell)
+            && words::no_vote(cell).is_none()
+            && key(cell) != key(table.cell(row, *choice))
+            && !words::has_any(cell, &["doubtful", "no-party"])
+    };
+    for (cell, row) in part.cells(*choice) {
+        let is_line = part
+            .labels_for(Meaning::Account(Account::Blank))
+            .chain(part.labels_for(Meaning::Account(Account::Invalid)))
+            .any(|label| label == cell);
+        if is_line && !cell.contains(' ') && words::no_vote(cell).is_some() && party != *choice && is_party(row) {
+            let answers = [Answer::new([Argument::same(cell, cell)], msg!("choice-separate-candidate"))];
+            let text = msg!("ask-name-candidate", name = cell, why = msg!("name-has-party"));
+            asker.doubt(
+                Check::OddName,
+                table.place(row),
+                text,
+                answers,
+                Confirm { subject: cell, meaning: msg!("choice-spoilt-ballots") },
+            );
+        }
+    }
+}
+
+/// Asks about totals that repeat for a place, if an unused column tells them apart.
+fn check_repeated_places(part: &Part, contest: &Contest, asker: &mut Asker) {
+    let table = part.table;
+    let open = table.open_where(|column| table.filled(*column).len() > 1 && !is_descriptive(table, *column));
+    if open.is_empty() || contest.versions.is_some() {
+        return;
+    }
+    let labels = if table.shape == Some(Shape::Long) { part.vote.columns() } else { Vec::new() };
+    let keys = [&part.station[..], part.constituency.as_slice(), &labels, &sources::parts(table)].concat();
+    let rows = |keys: &[usize]| distinct(part, &table.joined(keys)).len();
+    let places = rows(&keys);
+    if 2 * places > part.rows.len() {
+        return;
+    }
+    let separates = |column: &usize| {
+        2 * part.cells(*column).len() <= part.rows.len() && rows(&[&keys[..], &[*column]].concat()) == part.rows.len()
+    };
+    let Some(column) = open.into_iter().find(separates) else { return };
+    let cells = part.cells(column);
+    let only = |(cell, _): &(&str, usize)| {
+        Answer::new([RowFilter::only(&table.reference(column), cell).option()], msg!("choice-only-this"))
+    };
+    let mut answers: Vec<Answer> = cells.iter().rev().take(3).map(only).collect();
+    let stations =
+        table.answer(Role::Station, &[&table.columns(Role::Station)[..], &[column]].concat(), msg!("choice-stations"));
+    // Versions of a count recur in every place, and stations do not.
+    answers.insert(if places * cells.len() > part.rows.len() { 0 } else { answers.len() }, stations);
+    let text =
+        msg!("ask-repeated-places", column = table.label(column), values = listed(cells.iter().map(|(cell, _)| *cell)));
+    asker.ask(Check::SeveralVotes, table.name(), text, answers);
+}
+
+/// Asks how many votes a voter has, if several seats are filled and totals have more votes than ballots.
+pub(super) fn check_votes_each(loaded: &Loaded, request: &Request, table: &Table, asker: &mut Asker) {
+    let (Some(seats @ 2..), None, Some(Rule::Plurality)) =
+        (request.choices.seats, request.choices.votes_each, request.choices.rule)
+    else {
+        return;
+    };
+    let exceeds = |count: &Count| {
+        count.account(Account::InBoxes).is_some_and(|ballots| count.votes_cast().is_ok_and(|votes| votes > ballots))
+    };
+    if loaded.counts.iter().flat_map(|count| &count.stations).any(|station| exceeds(&station.count)) {
+        let answers = [
+            with_option("votes-each", seats, msg!("choice-up-to", allowed = seats)),
+            with_option("votes-each", 1, msg!("choice-one-mark")),
+        ];
+        asker.ask(Check::VotesEach, table.name(), msg!("ask-votes-each-totals"), answers);
+    }
+}
+
+/// Asks about a candidate whose column is empty in every constituency, and who so stands in none.
+fn check_empty_columns(part: &Part, asker: &mut Asker) {
+    let table = part.table;
+    if part.constituency.is_none() || table.shape != Some(Shape::Wide) {
+        return;
+    }
+    // An empty column after the last candidate may be for remarks.
+    for column in table
+        .columns(Role::Option)
+        .into_iter()
+        .rev()
+        .skip(1)
+        .filter(|column| table.is_inferred[*column] && table.filled(*column).is_empty())
+    {
+        let answers = [
+            Answer::advice(msg!("hint-add-figure")),
+            table.answer(Role::None, &[column], msg!("choice-column-not-needed")),
+        ];
+        asker.ask(
+            Check::FigureMissing,
+            table.header_place(),
+            msg!("ask-empty-votes", name = table.headers[column]),
+            answers,
+        );
     }
 }

@@ -1,5 +1,7 @@
 //! Finds the columns of ranked ballots, and asks where numbers may be ranks or points.
 
+use std::collections::BTreeSet;
+
 use saylau_i18n::message::msg;
 use saylau_sources::form::{Question, ValueKind};
 use saylau_tally::count::Account;
@@ -60,6 +62,9 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
     if request.reading.is_strict || table.has(Role::Option) {
         return;
     }
+    if is_ranked {
+        add_offices(table);
+    }
     let heads_choice = |column: &usize| {
         words::match_header(&table.headers[*column])
             .is_some_and(|(role, how)| role == Role::Choice && how < Match::Whole)
@@ -95,7 +100,9 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
     for column in table.open_columns() {
         let is_order = |cell: &str| cell.split('>').filter(|name| name.contains(char::is_alphabetic)).count() > 1;
         if table.mostly(column, is_order)
-            || (is_ranked && table.filled(column).iter().any(|value| is_order(&value.text)))
+            || (is_ranked
+                && (table.filled(column).iter().any(|value| is_order(&value.text))
+                    || has_lists_in_any_order(table, column)))
         {
             table.infer(column, Role::Preference);
         } else if has_choice
@@ -113,7 +120,7 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
             || (!header.is_empty() && !has_choice && words::exact_role(header).is_none() && !is_about_row)
     };
     let open = table.open_where(may_be_candidate);
-    for (_, group) in grids::by_title(table, &open) {
+    for (title, group) in grids::by_title(table, &open) {
         let is_rank = |cell: &str| headings::rank(cell).is_some_and(|rank| rank <= group.len() as u64);
         let has_ranks = |column: &usize| {
             table.filled(*column).is_empty() || table.mostly(*column, |cell| is_rank(cell) || is_unranked(cell))
@@ -121,7 +128,11 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
         let own: Vec<usize> = group.iter().copied().filter(has_ranks).collect();
         let cells = || own.iter().flat_map(|column| table.filled(*column)).map(|value| value.text);
         let has_ordinals = || cells().any(|cell| is_rank(&cell) && figure(&cell).is_none());
-        if own.len() > 1 && cells().any(|cell| headings::rank(&cell) > Some(1)) && (is_ranked || has_ordinals()) {
+        let is_unopposed =
+            is_ranked && title.is_some() && own.len() == 1 && group.len() == 1 && table.has_numbers(own[0]);
+        if is_unopposed
+            || own.len() > 1 && cells().any(|cell| headings::rank(&cell) > Some(1)) && (is_ranked || has_ordinals())
+        {
             table.infer_all(own, Role::Rank);
         }
     }
@@ -269,6 +280,32 @@ pub(crate) fn check(table: &Table, votes: &[Vote], asker: &mut Asker) {
                     Confirm { subject: "weight", meaning: msg!("choice-apply-weight") },
                 );
             }
+        }
+    }
+}
+
+/// Returns `true` if cells list names, and a name that is first in one comes later in another.
+fn has_lists_in_any_order(table: &Table, column: usize) -> bool {
+    let values = table.filled(column);
+    let names = |skipped, taken| {
+        values
+            .iter()
+            .flat_map(move |value| value.text.split([',', ';']).map(str::trim).skip(skipped).take(taken))
+            .collect::<BTreeSet<_>>()
+    };
+    !table.has_numbers(column)
+        && table.mostly(column, |cell| cell.contains([',', ';']))
+        && names(0, 1).intersection(&names(1, usize::MAX)).count() > 1
+}
+
+/// Rewrites headers as `Office [Name]` if the row above them names an office for each column of ranks.
+fn add_offices(table: &mut Table) {
+    let Some(above) = table.head.titles.iter().chain(&table.head.header).rev().nth(1) else { return };
+    let ranks = table.open_where(|column| table.has_numbers(*column) && !is_descriptive(table, *column));
+    let offices: BTreeSet<&str> = ranks.iter().map(|column| above.cell(*column)).collect();
+    if (2..ranks.len()).contains(&offices.len()) && !offices.contains("") {
+        for column in ranks {
+            table.headers[column] = format!("{} [{}]", above.cell(column), table.headers[column]);
         }
     }
 }

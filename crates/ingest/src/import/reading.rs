@@ -241,8 +241,17 @@ impl TableReading {
 
     /// Returns a line for each column, with its position, header, role and samples.
     pub(crate) fn column_lines(&self) -> Vec<Message> {
+        let is_ambiguous = |text: &str| {
+            self.columns
+                .iter()
+                .any(|other| other.header != text && other.header.chars().take(29).eq(text.chars().take(29)))
+        };
         let short = |text: &str| {
-            if text.chars().count() > 30 { text.chars().take(29).chain(['…']).collect() } else { text.to_owned() }
+            if text.chars().count() > 30 && !is_ambiguous(text) {
+                text.chars().take(29).chain(['…']).collect()
+            } else {
+                text.to_owned()
+            }
         };
         let role = |column: &ColumnReading| column.role.map_or("-", Role::name);
         let widest = |text: &dyn Fn(&ColumnReading) -> String| {

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use saylau_i18n::message::{Message, msg};
 use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
+use saylau_tally::iter::single;
 use saylau_tally::{Kind, Rule};
 
 use super::paper::Paper;
@@ -14,6 +15,7 @@ use crate::dictionary::cells::{days, is_address, mark};
 use crate::dictionary::words::{self, Match};
 use crate::questions::Asker;
 use crate::table::Table;
+use crate::table::evidence::{has_gaps, sums_its_rows};
 use crate::table::figures::is_descriptive;
 use crate::table::filter::resolve;
 
@@ -84,6 +86,7 @@ pub(crate) fn assign(table: &mut Table, request: &Request, paper: &Paper, asker:
                 table.infer(column, Role::Voter);
             } else if table.mostly(column, |cell| !days(cell).is_empty())
                 && !words::has(&table.headers[column], "descriptive")
+                && !has_gaps(table, column)
             {
                 table.infer(column, Role::Time);
             }
@@ -178,6 +181,23 @@ fn by_headers(table: &mut Table, request: &Request, asker: &mut Asker) {
                 claims.retain(|(_, column)| !is_voters(*column));
             }
         }
+        // The kinds of invalid ballots may stand beside their total.
+        if role == Role::Account(Account::Invalid)
+            && claims.len() > 1
+            && let Some(total) =
+                single(claims.iter().copied().filter(|(_, column)| words::says_total(&table.headers[*column])))
+        {
+            table.explained.extend(claims.iter().map(|(_, column)| column));
+            claims = vec![total];
+        }
+        // The total of a place recurs in all of its rows.
+        if role == Role::Votes
+            && let [(_, one), (_, other)] = claims[..]
+            && let Some(total) =
+                [(one, other), (other, one)].into_iter().position(|(total, votes)| sums_its_rows(table, total, votes))
+        {
+            table.explained.push(claims.remove(total).1);
+        }
         let best = if table.has(role) { 0 } else { claims.iter().filter(|(how, _)| *how == claims[0].0).count() };
         let is_repeatable = matches!(role, Role::Time | Role::Status | Role::Account(Account::Invalid));
         let winners = match role {
@@ -212,7 +232,21 @@ fn header_match(table: &Table, column: usize, request: &Request) -> Option<(Role
         return Some((Role::Contest, Match::Documented));
     }
     let (has_numbers, filled) = (table.has_numbers(column), table.filled(column));
+    if has_numbers && words::is(header, "way") {
+        return None;
+    }
+    // Elsewhere `Abstentions` may be those who stayed at home.
+    if has_numbers
+        && words::is(header, "abstention")
+        && table.headers.iter().any(|other| words::option_role(other) == OptionRole::Yes)
+    {
+        return Some((Role::Account(Account::Blank), Match::Whole));
+    }
     let (role, how) = match words::match_header(header)? {
+        // A pivot table counts the rows of any column.
+        (Role::Ballot | Role::Voter | Role::Choice, _) if has_numbers && words::has(header, "pivot-count") => {
+            (Role::Votes, Match::Whole)
+        }
         (Role::Choice, _) if words::normalise(header) == "vote" && !has_numbers => (Role::Choice, Match::Code),
         (Role::Choice, _) if words::normalise(header) == "vote" => (Role::Votes, Match::Whole),
         // A column of codes next to the names is not a second contest.
@@ -229,12 +263,13 @@ fn header_match(table: &Table, column: usize, request: &Request) -> Option<(Role
         Role::Choice | Role::Votes if table.has(Role::Option) => {
             role == Role::Votes && has_numbers && how < Match::Part
         }
+        Role::Account(Account::Invalid) if words::says_total(header) => has_numbers,
         // `Ash votes` and `Free Voters` may head the votes of a candidate.
         Role::Votes | Role::Account(_) if how == Match::Part => false,
         Role::Votes | Role::Account(_) | Role::Weight | Role::Rank => {
             has_numbers || (filled.is_empty() && is_documented && role != Role::Weight)
         }
-        Role::Seats => has_numbers && request.choices.rule == Some(Rule::PartyList) && request.choices.seats.is_none(),
+        Role::Seats => has_numbers && are_seats_to_fill(table, column, request),
         Role::Choice | Role::Party | Role::Contest => is_documented || (is_text && !is_marked()),
         Role::Ballot => {
             table.mostly(column, |cell| cell.contains(|letter: char| letter.is_ascii_digit()))
@@ -243,7 +278,11 @@ fn header_match(table: &Table, column: usize, request: &Request) -> Option<(Role
         Role::Voter => {
             !filled.is_empty() && (is_documented || are_distinct() || (how == Match::Whole && filled.len() > 2))
         }
-        Role::Time => is_documented || table.mostly(column, |cell| cell.contains(':') || !days(cell).is_empty()),
+        Role::Time => {
+            is_documented
+                || (!has_gaps(table, column)
+                    && table.mostly(column, |cell| cell.contains(':') || !days(cell).is_empty()))
+        }
         Role::Round => is_documented || table.mostly(column, |cell| super::contests::is_runoff(cell).is_some()),
         Role::Status | Role::Version => is_documented || is_text || role == Role::Version,
         // `Station 12` heads the votes of one station, and `Area` may head square metres.
@@ -251,4 +290,19 @@ fn header_match(table: &Table, column: usize, request: &Request) -> Option<(Role
         _ => !(filled.is_empty() || header.contains(char::is_numeric) || words::is(header, "size")),
     };
     fits.then_some((role, how))
+}
+
+/// Returns `true` if a column has the seats of each constituency, rather than those that each list won.
+fn are_seats_to_fill(table: &Table, column: usize, request: &Request) -> bool {
+    let fixes_seats = |place: usize| {
+        let is_area = |role: Role| role.is_place() && role != Role::Station;
+        table.roles[place].or(words::header_role(&table.headers[place])).is_some_and(is_area)
+            && (2..table.counted.len()).contains(&table.filled(place).len())
+            && table.determines(&table.rows.columns[place], &table.rows.columns[column])
+    };
+    match request.choices.rule {
+        Some(Rule::PartyList) if request.choices.seats.is_none() => true,
+        Some(Rule::PartyList | Rule::Plurality | Rule::Stv) => (0..table.width()).any(fixes_seats),
+        _ => false,
+    }
 }

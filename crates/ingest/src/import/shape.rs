@@ -2,21 +2,28 @@
 
 use rustc_hash::FxHashSet;
 use saylau_i18n::message::msg;
+use saylau_tally::iter::single;
 
 use super::roles::has_marks;
 use super::{Answer, Argument, Request, Role, column_questions};
 use crate::dictionary::cells::figure;
 use crate::dictionary::words;
+use crate::questions::asker::Confirm;
 use crate::questions::{Asker, Check};
+use crate::table::evidence::{is_identifier, is_mostly_distinct, possible_choices};
 use crate::table::figures::is_descriptive;
-use crate::table::{Shape, Table};
+use crate::table::{Shape, Table, trailer};
 
 /// Returns the columns without a role that have figures and no header of another meaning, so may hold votes.
 pub(crate) fn unknown_figures(table: &Table) -> Vec<usize> {
     let is_unknown = |column: &usize| {
         let header = &table.headers[*column];
         let is_term = words::exact_role(header).is_some_and(Role::is_figure);
-        table.has_numbers(*column) && !is_term && !words::is(header, "total") && !is_descriptive(table, *column)
+        table.has_numbers(*column)
+            && !table.explained.contains(column)
+            && !is_term
+            && !words::is(header, "total")
+            && !is_descriptive(table, *column)
     };
     table.open_where(is_unknown)
 }
@@ -90,6 +97,7 @@ pub(crate) fn decide(table: &mut Table, request: &Request, asker: &mut Asker) {
     }
     if !request.reading.is_strict {
         infer_choice(table);
+        infer_only_choice(table);
         infer_votes(table);
     }
     // Under a list rule the party is the choice, and the candidate is only a preference within its list.
@@ -129,8 +137,11 @@ pub(crate) fn decide(table: &mut Table, request: &Request, asker: &mut Asker) {
     };
     if table.contains_ballots() {
         // Once ballots are grouped, nothing shows that a column numbers their rows.
-        let numbering = table.open_where(|column| table.headers[*column].is_empty() && is_descriptive(table, *column));
+        let numbering = table.open_where(|column| {
+            (table.headers[*column].is_empty() && is_descriptive(table, *column)) || is_identifier(table, *column)
+        });
         table.explained.extend(numbering);
+        trailer::leave_out(table);
         check_first_row(table, asker);
         column_questions::check_ballots(table, asker);
     }
@@ -165,8 +176,12 @@ fn infer_choice(table: &mut Table) {
     let titled: Vec<usize> = text.iter().copied().filter(is_title).collect();
     let named: Vec<usize> = headed(table, "name").into_iter().filter(is_text).collect();
     let is_unexplained = |column: &usize| !is_descriptive(table, *column) && !table.header_is(*column, "row-number");
-    let marked = table
-        .open_where(|column| has_marks(table, *column) && is_unexplained(column) && !table.headers[*column].is_empty());
+    let marked = table.open_where(|column| {
+        has_marks(table, *column)
+            && is_unexplained(column)
+            && !table.headers[*column].is_empty()
+            && !(table.filled(*column).is_empty() && words::exact_role(&table.headers[*column]).is_some())
+    });
     let figures = unknown_figures(table);
     let has_one_figure = table.has(Role::Votes) && figures.is_empty()
         || !table.has(Role::Votes) && figures.len() + headed(table, "total").len() == 1;
@@ -195,6 +210,23 @@ fn infer_choice(table: &mut Table) {
 
 /// Asks whether the first cell of a single column is its header, if no other row has it.
 fn check_first_row(table: &Table, asker: &mut Asker) {
+    let has_figure =
+        |cell: &str| cell.contains(char::is_alphabetic) && cell.rsplit(' ').take(2).any(|word| figure(word).is_some());
+    if table.width() == 1
+        && table.counted.len() > 1
+        && table.mostly(0, has_figure)
+        && table.filled(0).len() == table.counted.len()
+    {
+        let answers = asker.skip_table(table).into_iter().chain([Answer::advice(msg!("hint-save-plain-table"))]);
+        let text = msg!("ask-typed-votes", line = table.cell(table.counted.nth(0), 0));
+        return asker.doubt(
+            Check::Reading,
+            table.name(),
+            text,
+            answers,
+            Confirm { subject: "lines", meaning: msg!("choice-ballot") },
+        );
+    }
     if table.width() > 1 || !table.head.header.is_empty() || !table.head.titles.is_empty() || !asker.finds_header {
         return;
     }
@@ -204,6 +236,7 @@ fn check_first_row(table: &Table, asker: &mut Asker) {
             Answer::new([Argument::new("header", 0)], msg!("choice-ballot")),
             Answer::new([Argument::new("header", line)], msg!("choice-header")),
         ];
+        let answers = asker.skip_table(table).into_iter().chain(answers);
         let text = msg!("ask-ballot-or-header", row = first.text.as_ref());
         asker.ask(Check::Reading, table.head.at(line), text, answers);
     }
@@ -224,7 +257,10 @@ fn infer_votes(table: &mut Table) {
     let are_ways = figures.iter().all(|column| table.header_is(*column, "way"));
     if totals.len() == 1 {
         table.infer_all(totals, Role::Votes);
-    } else if (figures.len() == 1 || are_ways) && are_rows_distinct(table) {
+    } else if (figures.len() == 1 || are_ways)
+        && are_rows_distinct(table)
+        && !figures.iter().any(|column| words::has(&table.headers[*column], "seat-word"))
+    {
         table.infer_all(figures, Role::Votes);
     }
 }
@@ -239,11 +275,30 @@ fn infer_identity(table: &mut Table) {
             table.infer(column, role);
         }
     }
+    // Any other identifier is checked for repeats too. An index that a program added says nothing about the ballots.
+    let is_own = |column: &usize| {
+        is_identifier(table, *column)
+            && !table.headers[*column].is_empty()
+            && !words::has(&table.headers[*column], "no-ballot-number")
+    };
+    if !table.identifies_ballots()
+        && let Some(&column) = table.open_where(is_own).first()
+    {
+        table.infer(column, Role::Ballot);
+    }
 }
 
 /// Removes ballot-only roles from the columns of a table of totals.
 fn release_ballot_roles(table: &mut Table, asker: &mut Asker) {
     for column in table.columns_where(|role| matches!(role, Role::Voter | Role::Weight)) {
+        // Ballots would repeat a name.
+        let are_names_distinct = table.counted.len() > 2
+            && table.column(Role::Choice).is_some_and(|choice| table.filled(choice).len() == table.counted.len());
+        if table.is_inferred[column] && table.roles[column] == Some(Role::Voter) && are_names_distinct {
+            table.roles[column] = None;
+            table.explained.push(column);
+            continue;
+        }
         let weighted = if table.has(Role::Weight) {
             None
         } else {
@@ -256,5 +311,60 @@ fn release_ballot_roles(table: &mut Table, asker: &mut Asker) {
     for column in table.columns_where(|role| matches!(role, Role::Ballot | Role::Rank)) {
         table.roles[column] = None;
         table.explained.push(column);
+    }
+}
+
+/// Corrects two roles that headers suggest: totals may have a barcode, and a name on each ballot is the voter's.
+pub(crate) fn release_identifiers(table: &mut Table) {
+    let figures = unknown_figures(table);
+    let has_counts = figures.len() > 1
+        && figures.iter().all(|column| !table.mostly(*column, |cell| figure(cell).is_none_or(|figure| figure <= 20)));
+    if has_counts
+        && !table.has_labels()
+        && table.has_where(Role::is_place)
+        && table.joined(&table.columns_where(Role::is_place)).values.len() > table.counted.len()
+    {
+        for column in table.columns(Role::Ballot).into_iter().filter(|column| table.is_inferred[*column]) {
+            table.roles[column] = None;
+            table.explained.push(column);
+        }
+    }
+    let choices = table.columns(Role::Choice);
+    if choices.len() > 1 && !table.has(Role::Votes) && figures.is_empty() && !table.has(Role::Voter) {
+        let names_voter = |column: &usize| {
+            table.is_inferred[*column] && table.header_is(*column, "name") && is_mostly_distinct(table, *column)
+        };
+        if let Some(column) = single(choices.into_iter().filter(names_voter)) {
+            table.infer(column, Role::Voter);
+        }
+    }
+}
+
+/// Finds the choice in a table without one, if only one column can hold it.
+fn infer_only_choice(table: &mut Table) {
+    if table.has_where(|role| {
+        matches!(role, Role::Choice | Role::Party | Role::Option | Role::Rank | Role::Preference | Role::Score)
+    }) {
+        return;
+    }
+    let figures = unknown_figures(table);
+    if table.head.header.is_empty() && table.width() == 2 && figures == [1] && !table.has_numbers(0) {
+        if table.filled(0).len() == table.counted.len() && is_mostly_distinct(table, 1) {
+            table.infer(0, Role::Choice);
+        }
+        return;
+    }
+    let possible = possible_choices(table);
+    let says_so =
+        |column: &usize| words::has(&table.headers[*column], "voting") || table.headers[*column].ends_with('?');
+    // A flag is not a choice, unless its header says so.
+    let repeats = |column: &usize| 2 * table.filled(*column).len() <= table.counted.len() && !has_marks(table, *column);
+    let named = single(possible.iter().copied().filter(says_so));
+    let only = if figures.is_empty() { single(possible).filter(repeats) } else { None };
+    if let Some(column) = named.or(only)
+        && !table.has_where(Role::is_figure)
+        && (figures.len() < 2 || table.identifies_ballots())
+    {
+        table.infer(column, Role::Choice);
     }
 }

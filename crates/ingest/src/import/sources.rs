@@ -15,7 +15,9 @@ use super::manifest::id;
 use super::paper::Meaning;
 use super::{Request, Role, group_by};
 use crate::dictionary::cells::{is_nothing, mark};
+use crate::dictionary::names::is_mixed_case;
 use crate::dictionary::words;
+use crate::table::figures::sums;
 use crate::table::{RowKind, Shape, Table, ballots};
 
 /// Returns the sources of all contests. Parts that differ only in their file share one.
@@ -212,7 +214,18 @@ impl Source<'_> {
             let (written, name) = (&self.part.vote.labels[*label], self.option_id(*label)?);
             (*written != name).then(|| (unspanned(written.clone()), unspanned(name)))
         };
-        self.part.labels.keys().filter_map(spelling).collect()
+        let padded = self
+            .part
+            .vote
+            .columns()
+            .into_iter()
+            .flat_map(|column| self.part.table.rows.columns[column].padded.iter())
+            .filter_map(|cell| {
+                let label = self.part.vote.labels.iter().position(|label| label == cell.trim())?;
+                Some((unspanned(cell.clone()), unspanned(self.option_id(label)?)))
+            });
+        let padded = self.part.contains_ballots().then_some(padded).into_iter().flatten();
+        self.part.labels.keys().filter_map(spelling).chain(padded).collect()
     }
 
     fn choice(&self) -> Choice {
@@ -382,11 +395,18 @@ impl Source<'_> {
         }
         let versions = contest.versions.as_ref().zip(table.column(Role::Version));
         format.versions = versions.map(|(order, column)| unspanned(VersionsFormat::latest(name(column), order)));
-        columns.parts = many(parts(table).into_iter().map(name));
+        let parts = if table.are_rows_added { table.columns(Role::Option) } else { parts(table) };
+        columns.parts = many(parts.into_iter().map(name));
+        columns.merged = many(table.merged.iter().copied().map(name));
         columns.station = many(part.station.iter().copied().map(name));
         columns.region = self.region().map(|column| unspanned(name(column)));
         columns.constituency = part.constituency.map(|column| unspanned(name(column)));
+        format.places = self
+            .region()
+            .filter(|column| Some(*column) != part.constituency)
+            .map_or_default(|column| other_spellings(table, column));
         add_blank_to_invalid(table, &mut figures);
+        add_outside_to_issued(table, &mut figures);
         used.extend(figures.values().flatten());
         format.not_votes =
             many((0..table.width()).filter(|column| !used.contains(column) && table.has_numbers(*column)).map(name));
@@ -433,10 +453,8 @@ fn add_blank_to_invalid(table: &Table, figures: &mut BTreeMap<String, Vec<usize>
     let (invalid, further) =
         (columns(Account::Invalid), [columns(Account::Blank), columns(Account::Overvoted)].concat());
     let votes = if table.shape == Some(Shape::Wide) { table.columns(Role::Option) } else { columns(Account::Valid) };
-    let are_included = |total: &usize| {
-        crate::table::figures::figures(table, *total)
-            == crate::table::figures::sums(table, &[&votes[..], &invalid].concat())
-    };
+    let are_included =
+        |total: &usize| crate::table::figures::figures(table, *total) == sums(table, &[&votes[..], &invalid].concat());
     if !invalid.is_empty() && !further.is_empty() && !columns(Account::InBoxes).iter().any(are_included) {
         figures.insert(Account::Invalid.name().to_owned(), [invalid, further].concat());
     }
@@ -450,4 +468,29 @@ fn in_time(table: &Table, keep: Keep) -> Keep {
         Keep::Last => Keep::First,
         _ => keep,
     }
+}
+
+/// Adds the ballots that were issued outside the station to those issued, if only their sum explains the votes.
+fn add_outside_to_issued(table: &Table, figures: &mut BTreeMap<String, Vec<usize>>) {
+    let columns = |account: Account| figures.get(account.name()).cloned().unwrap_or_default();
+    let (inside, outside) = (columns(Account::Issued), columns(Account::IssuedOutside));
+    if table.shape == Some(Shape::Wide) && !inside.is_empty() && !outside.is_empty() {
+        let both = [&inside[..], &outside].concat();
+        let cast = sums(table, &[table.columns(Role::Option), columns(Account::Invalid)].concat());
+        let covers = |issued: &[usize]| sums(table, issued).iter().zip(&cast).all(|(issued, cast)| issued >= cast);
+        if covers(&both) && !covers(&inside) {
+            figures.insert(Account::Issued.name().to_owned(), both);
+        }
+    }
+}
+
+/// Maps the cells of a column that differ from a more frequent one only in their capitals to that one.
+fn other_spellings(table: &Table, column: usize) -> BTreeMap<String, String> {
+    let mut values = table.filled(column);
+    values.sort_by_key(|value| std::cmp::Reverse((is_mixed_case(&value.text), value.rows)));
+    let groups = group_by(values, |value| value.text.to_lowercase());
+    groups
+        .iter()
+        .flat_map(|group| group[1..].iter().map(|other| (other.text.to_string(), group[0].text.to_string())))
+        .collect()
 }

@@ -10,9 +10,11 @@ use saylau_sources::form::Keep;
 use saylau_sources::input::InputPath;
 use saylau_sources::opening::OpenSettings;
 
+use super::contests::is_runoff;
 use super::paper::Paper;
 use super::{Argument, ImportError, Request, Role, column_questions, forms, ranks, roles, shape, totals};
 use crate::dictionary::names::key;
+use crate::dictionary::words;
 use crate::questions::{self, Asker};
 use crate::table::filter::RowFilter;
 use crate::table::head::{self, Head};
@@ -36,6 +38,7 @@ pub(crate) fn read(
     }
     roles::apply_options(&mut tables, request)?;
     name_files(&mut tables);
+    find_rounds(&mut tables, request);
     let digests = request.passes.digests_for(tables.len());
     for table in &mut tables {
         for column in table.columns(Role::None).into_iter().filter(|column| *column < table.width()) {
@@ -46,6 +49,9 @@ pub(crate) fn read(
         ranks::assign(table, request, asker);
         forms::assign(table, request, asker);
         roles::assign(table, request, paper, asker);
+        if !request.reading.is_strict {
+            shape::release_identifiers(table);
+        }
         if asker.len() == before {
             ranks::complete(table, request, asker);
         }
@@ -240,4 +246,27 @@ fn check_names(tables: &[Table], request: &Request) -> Result<(), Message> {
         }
     }
     Ok(())
+}
+
+/// Takes two sheets for the two rounds if their names say so.
+fn find_rounds(tables: &mut [Table], request: &Request) {
+    let round = |table: &Table| {
+        let name = table.head.opening.sheet.as_deref()?;
+        if table.is_one_of_sheets
+            && words::header_role(name.trim_matches(|letter: char| letter.is_numeric() || letter == ' '))
+                == Some(Role::Round)
+        {
+            is_runoff(name)
+        } else {
+            None
+        }
+    };
+    if let [first, second] = tables
+        && !request.reading.is_strict
+        && (round(first), round(second)) == (Some(false), Some(true))
+    {
+        for table in tables {
+            table.infer(table.width(), Role::Round);
+        }
+    }
 }

@@ -14,6 +14,7 @@ use crate::dictionary::cells::{is_nothing, is_numeric, number_format};
 use crate::dictionary::words;
 use crate::questions::asker::Confirm;
 use crate::questions::{Asker, Check};
+use crate::table::evidence::{PlaceSum, is_mostly_distinct, place_sums};
 use crate::table::figures::{figures, is_descriptive, stated_total, sums};
 use crate::table::head::{Head, TrimmedRow};
 use crate::table::{RowKind, Shape, Table};
@@ -39,6 +40,14 @@ pub(crate) fn turned(table: &Table, stations: &[usize]) -> Result<Table, Error> 
     let station = (table.head.titles.len() + table.head.header.len()).saturating_sub(1);
     turned.roles[..station].fill(Some(Role::None));
     turned.roles[station] = Some(Role::Station);
+    // Signatures below the table become columns.
+    let is_signature = |column: &usize| {
+        !turned.has_numbers(*column)
+            && (turned.headers[*column].contains("___") || words::has(&turned.headers[*column], "signer"))
+    };
+    for column in turned.open_where(is_signature) {
+        turned.roles[column] = Some(Role::None);
+    }
     let is_kept = |cell: &str| stations.iter().any(|column| table.headers[*column] == cell) || words::is(cell, "total");
     turned.exclude(station, RowKind::Note, |cell| !is_kept(cell));
     Ok(turned)
@@ -79,6 +88,73 @@ pub(crate) fn sort_rows(table: &mut Table, asker: &mut Asker) {
     }
     let values = figures.iter().flat_map(|column| table.rows.columns[*column].values.iter());
     table.numbers = number_format(values.map(String::as_str).filter(|cell| is_numeric(cell)));
+    mark_headings(table, &figures);
+    mark_exact_total(table, &figures, asker);
+    fill_merged_places(table);
+}
+
+/// Marks a label such as `Votes for each candidate:` as a note, if it has no figure.
+fn mark_headings(table: &mut Table, figures: &[usize]) {
+    let Some(choice) = table.column(Role::Choice) else { return };
+    let is_heading = |cell: &str| cell.ends_with(':');
+    if table.filled(choice).iter().any(|value| is_heading(&value.text)) {
+        let has_figure = |row: usize| figures.iter().any(|column| !table.cell(row, *column).is_empty());
+        if !table.counted.iter().any(|row| is_heading(table.cell(row, choice)) && has_figure(row)) {
+            table.exclude(choice, RowKind::Note, is_heading);
+        }
+    }
+}
+
+/// Marks the first or last place as a total if it is the exact sum of all others, whatever it is called.
+fn mark_exact_total(table: &mut Table, figures: &[usize], asker: &Asker) {
+    let label = table
+        .columns_where(Role::is_place)
+        .into_iter()
+        .chain(table.open_columns())
+        .find(|column| *column < table.width() && !figures.contains(column) && is_mostly_distinct(table, *column));
+    let (Some(label), Some(Shape::Wide), 3.., 3..) = (label, table.shape, figures.len(), table.counted.len()) else {
+        return;
+    };
+    let ends = [table.counted.nth(0), table.counted.nth(table.counted.len() - 1)];
+    let is_named = |row: &usize| {
+        let cell = table.cell(*row, label);
+        !cell.is_empty() && !cell.contains(char::is_numeric) && !asker.is_confirmed(&format!("station-is-total={cell}"))
+    };
+    if !ends.iter().any(is_named) {
+        return;
+    }
+    let sums = place_sums(table, &table.rows.columns[label], figures);
+    let all = sums.iter().fold(0_u64, |all, sum| all.wrapping_add(sum.digest));
+    let is_total = |sum: &&PlaceSum| {
+        ends.contains(&sum.row) && is_named(&sum.row) && !sum.is_round && sum.digest.wrapping_mul(2) == all
+    };
+    if let Some(total) = sums.iter().find(is_total) {
+        let name = table.cell(total.row, label).to_owned();
+        table.exclude(label, RowKind::Total, |cell| cell == name);
+    }
+}
+
+/// Repeats a place that is written once for its rows, as merged cells are saved.
+fn fill_merged_places(table: &mut Table) {
+    let is_merged = |role: Role| role.is_place() && (role != Role::Station || table.shape == Some(Shape::Long));
+    for column in
+        table.columns_where(is_merged).into_iter().filter(|column| *column < table.width()).collect::<Vec<_>>()
+    {
+        if !table.has_empty(column) || table.is_turned || table.filled(column).iter().any(|value| value.rows > 1) {
+            continue;
+        }
+        let has_label = |row: usize| {
+            table
+                .columns_where(|role| matches!(role, Role::Choice | Role::Party | Role::Station))
+                .iter()
+                .any(|label| *label != column && !table.cell(row, *label).is_empty())
+        };
+        let filled: Vec<bool> = table.counted.iter().map(|row| !table.cell(row, column).is_empty()).collect();
+        let groups = filled.array_windows().filter(|pair| **pair == [true, false]).count();
+        if filled[0] && groups > 1 && table.counted.iter().all(has_label) {
+            table.fill_down(column);
+        }
+    }
 }
 
 /// Marks the rows after the last figures as notes, starting with the first that cannot be an unreported station.
@@ -187,7 +263,10 @@ pub(crate) fn find_candidates(table: &mut Table, is_paper_given: bool, asker: &m
     let mut is_proven = false;
     if !is_stated {
         let is_empty = |column: &usize| {
-            table.filled(*column).is_empty() && !table.headers[*column].is_empty() && !is_descriptive(table, *column)
+            table.filled(*column).is_empty()
+                && !table.headers[*column].is_empty()
+                && !is_descriptive(table, *column)
+                && !table.header_is(*column, "total")
         };
         let mut unknown = unknown_figures(table);
         let (first, last) = (unknown.first().copied(), unknown.last().copied());
@@ -197,6 +276,10 @@ pub(crate) fn find_candidates(table: &mut Table, is_paper_given: bool, asker: &m
         };
         unknown.extend(table.open_where(|column| is_among(*column) && is_empty(column)));
         unknown.sort_unstable();
+        if let Some((column, account)) = exact_total(table, &unknown, [&known, &no_votes]) {
+            table.infer(column, Role::Account(account));
+            unknown.retain(|other| *other != column);
+        }
         let totals = total_columns(table);
         let with_invalid = [&known[..], &no_votes].concat();
         let run_of = |total: &usize| {
@@ -252,6 +335,30 @@ fn find_place(table: &mut Table, are_candidates_known: bool, asker: &mut Asker) 
     match table.open_columns().into_iter().find(is_label) {
         Some(column) if are_candidates_known => table.infer(column, Role::Station),
         None if are_candidates_known && (table.counted.len() == 1 || table.has(Role::Round)) => {}
+        None if table.columns(Role::Option).iter().all(|column| !table.is_inferred[*column])
+            && are_candidates_known
+            && table.open_columns().is_empty() =>
+        {
+            table.are_rows_added = true;
+        }
         _ => column_questions::ask_for_roles(table, asker),
     }
+}
+
+/// Returns the first or last of the `unknown` columns if it is the exact sum of all others, whatever it is called.
+fn exact_total(table: &Table, unknown: &[usize], [known, no_votes]: [&[usize]; 2]) -> Option<(usize, Account)> {
+    let ([first, _, .., last], 3..) = (unknown, table.counted.len()) else { return None };
+    [*last, *first].into_iter().find_map(|column| {
+        let own = figures(table, column);
+        let votes: Vec<usize> = unknown.iter().chain(known).copied().filter(|other| *other != column).collect();
+        let is_sum = |(account, beside): &(Account, &[usize])| {
+            !table.has(Role::Account(*account))
+                && own.iter().any(|figure| figure % 10 != 0)
+                && own == sums(table, &[&votes[..], beside].concat())
+        };
+        [(Account::Valid, &[][..]), (Account::InBoxes, no_votes)]
+            .into_iter()
+            .find(is_sum)
+            .map(|(account, _)| (column, account))
+    })
 }

@@ -221,7 +221,11 @@ pub(crate) fn separator(table: &Table, column: usize, request: &Request, paper: 
         };
         let is_ticked = |cell: &str| table.form.as_ref().is_some_and(|form| form.has_ticks(cell, separator));
         values.iter().any(|value| {
-            is_list(&value.text) || is_ticked(&value.text) || (*separator == "|" && value.text.contains('|'))
+            is_list(&value.text)
+                || is_ticked(&value.text)
+                || (*separator == "|"
+                    && value.text.contains('|')
+                    && (!value.text.contains(" | ") || value.text.split('|').any(|name| is_alone(name.trim()))))
         })
     };
     ["|", ";", ",", "/", "+", " & ", " and ", " и "]

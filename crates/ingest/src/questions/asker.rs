@@ -2,11 +2,14 @@
 
 use std::fmt::Display;
 
+use saylau_i18n::Words;
 use saylau_i18n::message::{Message, msg};
+use saylau_tally::count::Account;
 
 use super::Check;
 use super::question::{Answer, Argument, ImportError, Question, joined};
 use crate::dictionary::names::key;
+use crate::dictionary::role::Role;
 use crate::table::Table;
 
 /// The most questions of one check that are asked at once.
@@ -34,12 +37,13 @@ pub(crate) fn listed<'v>(values: impl IntoIterator<Item = &'v str>) -> Message {
     for value in values {
         distinct.extend((distinct.len() <= MAX_LISTED && !distinct.contains(&value)).then_some(value));
     }
+    let is_ambiguous = |start: &str| distinct.iter().filter(|other| other.starts_with(start)).count() > 1;
     let quote = |(index, value): (usize, &str)| match value.char_indices().nth(40) {
         _ if index == MAX_LISTED => Message::same("…"),
-        Some((end, _)) => msg!("quoted", text = format!("{}…", &value[..end])),
-        None => msg!("quoted", text = value),
+        Some((end, _)) if !is_ambiguous(&value[..end]) => msg!("quoted", text = format!("{}…", &value[..end])),
+        _ => msg!("quoted", text = value),
     };
-    joined(distinct.into_iter().enumerate().map(quote), ", ")
+    joined(distinct.iter().copied().enumerate().map(quote), ", ")
 }
 
 /// Returns the answer that is given by one option.
@@ -180,5 +184,19 @@ impl Asker {
         } else {
             Err(ImportError::Questions(std::mem::take(&mut self.questions)))
         }
+    }
+}
+
+/// Returns an account as the documents name it, in quotes.
+pub(crate) fn account_name(account: Account) -> Message {
+    msg!("quoted", text = Message::in_each_language(|language| Words::new(language).account(account)))
+}
+
+/// Returns what a column of figures with this role holds.
+pub(crate) fn role_name(role: Role) -> Message {
+    match role {
+        Role::Account(account) => account_name(account),
+        Role::Weight => msg!("noun-the-weight"),
+        _ => msg!("noun-the-votes"),
     }
 }

@@ -1,18 +1,21 @@
 //! Asks about the columns that the count does not use.
 
 use saylau_i18n::message::{Message, msg};
+use saylau_sources::values::{decimal, percentage};
 use saylau_tally::count::Account;
 
-use super::asker::skip_rows;
+use super::asker::{role_name, skip_rows};
 use super::question::{Answer, Argument};
 use super::{Asker, Check, column_subject, listed};
-use crate::dictionary::cells::{days, figure, is_nothing, mark};
+use crate::dictionary::cells::{days, is_nothing, mark};
 use crate::dictionary::names::is_contender;
 use crate::dictionary::role::Role;
 use crate::dictionary::words::{self, Match};
+use crate::table::evidence::{has_gaps, names_code};
 use crate::table::figures::{figures, is_descriptive, sums};
+use crate::table::filter::RowFilter;
 use crate::table::rows::Column;
-use crate::table::{Shape, Table};
+use crate::table::{Shape, Table, Value};
 
 pub(crate) fn ignore(table: &Table, column: usize) -> Answer {
     table.answer(Role::None, &[column], msg!("choice-not-needed"))
@@ -25,6 +28,7 @@ pub(crate) fn check_unused(table: &Table, with_figures: bool, asker: &mut Asker)
         .filter(|choices| !choices.is_empty())
         .unwrap_or_else(|| table.columns(Role::Party));
     let choice = (!choices.is_empty()).then(|| table.joined(&choices));
+    let mut unlikely = Vec::new();
     for column in table.open_columns().into_iter().filter(|column| !table.filled(*column).is_empty()) {
         let values = table.values(column);
         let is_figure = table.has_numbers(column);
@@ -38,7 +42,7 @@ pub(crate) fn check_unused(table: &Table, with_figures: bool, asker: &mut Asker)
         let is_constant = values.len() < 2 && !(is_figure && table.reduced.contains_key(&column));
         if is_constant && (!is_figure || table.counted.len() > 1 || table.shape == Some(Shape::Ballots))
             || table.explained.contains(&column)
-            || is_descriptive(table, column)
+            || (is_descriptive(table, column) && !may_be_voting_rights(table, column))
             || (is_figure && !with_figures)
         {
             continue;
@@ -58,14 +62,35 @@ pub(crate) fn check_unused(table: &Table, with_figures: bool, asker: &mut Asker)
             continue;
         }
         let question = if is_figure { about_figures(table, column) } else { about_text(table, column, beside_choice) };
-        if let Some((text, answers)) = question {
-            let answers = answers.into_iter().chain([ignore(table, column)]);
+        if let Some((text, mut answers)) = question {
+            // Most columns that the dictionary does not know only describe their rows.
+            let header = &table.headers[column];
+            let may_count = if is_figure {
+                table.shape == Some(Shape::Wide)
+                    || (table.contains_ballots() && words::has_any(header, &["weight", "weighting"]))
+                    || may_be_voting_rights(table, column)
+                    || words::header_role(header).is_some_and(|role| matches!(role, Role::Account(_)))
+            } else {
+                words::has_any(header, &["uncounted", "checked"])
+                    || !words::is(table.cell(table.counted.nth(0), column), "marked")
+            };
             let place = is_figure
                 .then(|| failing_sum(table))
                 .flatten()
                 .map_or_else(|| table.head.name.clone(), |row| table.place(row));
-            asker.ask_unless(column_subject(table, column), Check::ColumnUnexplained, place, text, answers);
+            if may_count {
+                answers.push(ignore(table, column));
+                asker.ask_unless(column_subject(table, column), Check::ColumnUnexplained, place, text, answers);
+            } else {
+                unlikely.push((column, place, text, answers));
+            }
         }
+    }
+    // One answer dismisses all of these.
+    let columns: Vec<usize> = unlikely.iter().map(|(column, ..)| *column).collect();
+    for (column, place, text, answers) in unlikely {
+        let answers = [table.answer(Role::None, &columns, msg!("choice-not-needed"))].into_iter().chain(answers);
+        asker.ask_unless(column_subject(table, column), Check::ColumnUnexplained, place, text, answers);
     }
 }
 
@@ -140,8 +165,12 @@ fn about_figures(table: &Table, column: usize) -> Option<(Message, Vec<Answer>)>
     let text = msg!("ask-unassigned-figures", column = table.label(column));
     if table.shape == Some(Shape::Ballots) {
         // Different numbers that are far too large for weights identify their rows.
-        let is_code =
-            table.values(column).iter().all(|value| figure(&value.text).is_none_or(|figure| figure > 999_999_999));
+        let is_code = table.values(column).iter().all(|value| {
+            [false, true]
+                .into_iter()
+                .find_map(|has_comma| decimal(&value.text, has_comma))
+                .is_none_or(|number| number > 999_999_999.into())
+        });
         let answers = vec![
             table.answer(Role::Weight, &[column], msg!("choice-ballot-weights")),
             table.answer(Role::Station, &[column], msg!("choice-stations")),
@@ -149,8 +178,10 @@ fn about_figures(table: &Table, column: usize) -> Option<(Message, Vec<Answer>)>
         ];
         return (!is_code).then_some((text, answers));
     }
+    if names_code(&table.headers[column]) {
+        return None;
+    }
     let votes = vote_columns(table);
-
     let counted = sums(table, &votes);
     let with_invalid = sums(table, &[votes.clone(), table.columns(Role::Account(Account::Invalid))].concat());
     if [&counted, &with_invalid].contains(&&figures(table, column)) || sums(table, &unused_figures(table)) == counted {
@@ -167,7 +198,7 @@ fn about_figures(table: &Table, column: usize) -> Option<(Message, Vec<Answer>)>
         .then(|| table.column_option(Role::None, &others));
     let account = Answer::new(
         [table.column_option(likely, &[column])].into_iter().chain(replaced),
-        msg!("choice-is-figure", likely = likely.name()),
+        msg!("choice-is-figure", likely = role_name(likely)),
     );
     Some((text, vec![table.answer(role, &further, msg!("choice-further-votes")), account]))
 }
@@ -206,6 +237,16 @@ fn about_text(
         return None;
     }
     let rarest = values.iter().min_by_key(|value| value.rows)?;
+    if let Some(usual) = values.iter().max_by_key(|value| value.rows)
+        && values.len() > 2
+        && has_gaps(table, column)
+    {
+        let only = RowFilter::only(&table.reference(column), &usual.text).option();
+        return Some((
+            msg!("ask-filter-column", label, samples),
+            vec![Answer::new([only], msg!("choice-skip-filled"))],
+        ));
+    }
     let mut answers = vec![skip_rows(table, column, &rarest.text)];
     if table.shape == Some(Shape::Ballots) && !rarest.text.is_empty() {
         let spoilt = [Argument::new("invalid", &rarest.text), Argument::new("confirm", column_subject(table, column))];
@@ -217,4 +258,19 @@ fn about_text(
         ));
     }
     Some((msg!("ask-filter-column", label, samples), answers))
+}
+
+/// Returns `true` if ballots have percentages that can be shares of one whole.
+fn may_be_voting_rights(table: &Table, column: usize) -> bool {
+    let is_share = words::is_share(&table.headers[column]) || table.mostly(column, |cell| cell.ends_with('%'));
+    if !(table.contains_ballots() && is_share && table.has_numbers(column)) {
+        return false;
+    }
+    let share = |value: &Value| percentage(&value.text)?.checked_mul(value.rows.into());
+    table
+        .filled(column)
+        .iter()
+        .filter_map(share)
+        .try_fold(101.into(), |left, share| (share <= left).then(|| left - share))
+        .is_some()
 }

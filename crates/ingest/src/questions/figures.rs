@@ -1,10 +1,12 @@
 //! Checks the figures of a count against each other, and against the totals that the files state.
 
+use std::collections::BTreeSet;
+
 use saylau_i18n::message::{Message, msg};
 use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::finding::{Code, Finding, Severity};
 
-use super::asker::{Confirm, with_option};
+use super::asker::{Confirm, account_name, with_option};
 use super::question::{Answer, ImportError};
 use super::{Asker, Check};
 use crate::count::findings::controls::last_component;
@@ -22,6 +24,7 @@ pub(super) fn check(loaded: &Loaded, tables: &[Table], asker: &mut Asker) {
             check_unexplained(count, tables, asker);
         }
         check_unnumbered(count, tables, asker);
+        check_accounts(loaded, count, contest.votes_each, tables, asker);
     }
     for finding in &loaded.findings {
         let station = finding.station.as_ref().map_or("", |station| station.as_str());
@@ -29,8 +32,8 @@ pub(super) fn check(loaded: &Loaded, tables: &[Table], asker: &mut Asker) {
             && !loaded.acceptances.iter().any(|acceptance| acceptance.covers(finding))
         {
             let answers = [
-                ("first", msg!("choice-keep-first")),
                 ("last", msg!("choice-keep-last")),
+                ("first", msg!("choice-keep-first")),
                 ("every", msg!("choice-keep-all")),
             ];
             let answers = answers.map(|(keep, meaning)| with_option("keep", keep, meaning));
@@ -182,7 +185,8 @@ fn check_stated(table: &Table, count: &ContestCount, votes_each: u64, asker: &mu
         };
         let counted: Option<u128> = count.stations.iter().map(|station| figure(station).map(u128::from)).sum();
         if let Some(counted) = counted.filter(|counted| *counted != u128::from(stated)) {
-            let text = msg!("ask-stated-figure", stated, account = account.name(), counted = counted.to_string());
+            let text =
+                msg!("ask-stated-figure", stated, account = account_name(account), counted = counted.to_string());
             let advice = Answer::advice(msg!("hint-copy-figure"));
             asker.doubt(
                 Check::TotalDiffers,
@@ -203,13 +207,7 @@ fn check_stated(table: &Table, count: &ContestCount, votes_each: u64, asker: &mu
 pub fn check_voters(loaded: &Loaded) -> Result<(), ImportError> {
     let mut asker = Asker::new(loaded.confirmed.clone());
     for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {
-        // The engine's own finding may stop the count, or have been accepted.
-        let blocking = loaded
-            .findings
-            .iter()
-            .filter(|finding| finding.severity == Severity::Blocking && finding.contest.as_ref() == Some(&contest.id));
-        let blocked: std::collections::BTreeSet<_> = blocking.map(|finding| finding.station.as_ref()).collect();
-        for station in count.stations.iter().filter(|station| !blocked.contains(&Some(&station.station))) {
+        for station in unblocked(loaded, count) {
             let Some(voters) = station.count.account(Account::OnList).filter(|voters| *voters > 0) else { continue };
             let (name, cast) = (station.station.as_str(), votes(station));
             if 100 * cast > 105 * u128::from(voters) * u128::from(contest.votes_each) {
@@ -230,4 +228,44 @@ pub fn check_voters(loaded: &Loaded) -> Result<(), ImportError> {
         }
     }
     asker.finish()
+}
+
+/// Asks about a station with over 5% more ballots than it issued, and about one that has voters and only zeros.
+fn check_accounts(loaded: &Loaded, count: &ContestCount, votes_each: u64, tables: &[Table], asker: &mut Asker) {
+    let has_votes = count.stations.iter().any(|station| votes(station) > 0);
+    for station in unblocked(loaded, count) {
+        let (name, account) = (station.station.as_str(), |account| station.count.account(account));
+        let cast = || ballots_cast(&station.count, votes_each);
+        let (check, text) = match (account(Account::Issued), account(Account::OnList)) {
+            (Some(issued @ 1..), _)
+                if account(Account::InBoxes).is_none() && 100 * u128::from(cast()) > 105 * u128::from(issued) =>
+            {
+                (Check::VotersDiffer, msg!("ask-votes-exceed-issued", name, cast = cast(), issued))
+            }
+            // Nobody may come to a very small station.
+            (None | Some(0), Some(voters @ 100..)) if has_votes && votes(station) == 0 && cast() == 0 => {
+                (Check::FigureMissing, msg!("ask-station-of-zeros", name, voters))
+            }
+            _ => continue,
+        };
+        if let Some((.., place)) = find(name, tables) {
+            asker.doubt(
+                check,
+                place,
+                text,
+                [Answer::advice(msg!("hint-correct-figure"))],
+                Confirm { subject: name, meaning: msg!("choice-is-right") },
+            );
+        }
+    }
+}
+
+/// Returns the stations without a blocking finding, which would stop the count or has been accepted.
+fn unblocked<'a>(loaded: &'a Loaded, count: &'a ContestCount) -> impl Iterator<Item = &'a StationCount> {
+    let blocking = loaded
+        .findings
+        .iter()
+        .filter(|finding| finding.severity == Severity::Blocking && finding.contest.as_ref() == Some(&count.contest));
+    let blocked: BTreeSet<_> = blocking.filter_map(|finding| finding.station.as_ref()).collect();
+    count.stations.iter().filter(move |station| !blocked.contains(&station.station))
 }

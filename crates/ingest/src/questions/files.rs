@@ -1,7 +1,5 @@
 //! Checks that a file is one whole, visible table.
 
-use std::io::{Read, Seek, SeekFrom};
-
 use saylau_i18n::message::msg;
 use saylau_sources::coded::CodedRows;
 use saylau_sources::opening::{Encoding, is_workbook};
@@ -16,10 +14,8 @@ use crate::dictionary::words;
 use crate::table::figures::stated_total;
 use crate::table::head::{Head, parse_rows};
 use crate::table::paths::file_name;
+use crate::table::trailer::tail;
 use crate::table::{RowKind, Shape, Table};
-
-/// How many bytes at the end of a file are searched for its last line.
-const TAIL_BYTES: usize = 64 << 10;
 
 pub(crate) fn row_length(place: String, cells: usize, expected: usize) -> Question {
     let text = msg!("row-length-mismatch", cells, expected);
@@ -80,6 +76,15 @@ pub(crate) fn check_text(head: &Head, text: &[u8]) -> Result<(), ImportError> {
     } else if head.text.iter().take(4).any(|byte| *byte == 0) {
         let answer = with_option("encoding", "utf-16", msg!("choice-other-encoding"));
         return ask(msg!("ask-utf16"), answer);
+    }
+    if let Some(line) = stray_byte(head) {
+        return Err(Question::new(
+            Check::Unreadable,
+            head.at(line),
+            msg!("ask-stray-byte"),
+            [Answer::advice(msg!("hint-correct-file"))],
+        )
+        .into());
     }
     let cells = || {
         parse_rows(&head.text, head.opening.delimiter)
@@ -201,7 +206,11 @@ fn check_unseen(table: &Table, asker: &mut Asker) {
         );
     }
     let matters = |row, column| is_counted(row) && is_read(column);
-    if let Some(question) = struck(head, matters) {
+    let is_candidate = |row: u32, column: u32| {
+        table.roles.get(column as usize) == Some(&Some(Role::Option))
+            && head.header.iter().any(|header| header.line == u64::from(row) + 1)
+    };
+    if let Some(question) = struck(head, |row, column| matters(row, column) || is_candidate(row, column)) {
         asker.doubt(
             question.check,
             question.place,
@@ -246,7 +255,17 @@ fn check_notes(table: &Table, asker: &mut Asker) {
                 && !table.is_turned
                 && vote_columns(table).iter().all(is_figure)
         };
-        if words::has_any(&line, &["withdrawn", "correction"]) {
+        let names_candidate = || {
+            let names = table.columns(Role::Option).into_iter().map(|column| table.headers[column].as_str());
+            row.line > table.head.data.0
+                && !words::has_any(&line, &["signer", "outcome"])
+                && !words::says_total(&line)
+                && line.split(' ').count() > 4
+                && names
+                    .filter(|name| name.chars().count() > 2 && !words::is_answer(name))
+                    .any(|name| line.contains(name))
+        };
+        if words::has_any(&line, &["withdrawn", "correction"]) || names_candidate() {
             let advice = Answer::advice(msg!("hint-apply-note"));
             asker.doubt(
                 Check::Note,
@@ -270,25 +289,6 @@ fn check_notes(table: &Table, asker: &mut Asker) {
             );
         }
     }
-}
-
-/// Returns the end of a table's text.
-fn tail(head: &Head) -> Option<Vec<u8>> {
-    let mut tail = Vec::new();
-    if head.is_whole {
-        return Some(head.text.clone());
-    } else if head.read_as.is_none() {
-        let mut file = head.path.open().ok()?;
-        file.seek(SeekFrom::Start(head.path.length()?.saturating_sub(TAIL_BYTES as u64))).ok()?;
-        return file.read_to_end(&mut tail).ok().map(|_| tail);
-    }
-    let opened = head.path.stream(&head.name, &head.opening).ok()?;
-    opened.stamp.skip_digest();
-    let mut text = opened.text;
-    while (&mut text).take(TAIL_BYTES as u64).read_to_end(&mut tail).ok()? > 0 {
-        tail.drain(..tail.len().saturating_sub(TAIL_BYTES));
-    }
-    Some(tail)
 }
 
 /// Asks if the last line has no line ending and its last cell looks truncated.
@@ -336,4 +336,16 @@ fn check_last_line(table: &Table, asker: &mut Asker) {
             Confirm { subject: &file_name(&head.path), meaning: msg!("choice-complete") },
         );
     }
+}
+
+/// Returns the line of the first byte that keeps a text from being UTF-8, if the text was taken for windows-1251.
+fn stray_byte(head: &Head) -> Option<u64> {
+    if !head.may_be_kazakh {
+        return None;
+    }
+    let text = Encoding::from_name("utf-8")?.reread(&String::from_utf8_lossy(&head.text));
+    let (letters, stray) = (text.chars().filter(|letter| !letter.is_ascii()).count(), text.matches('\u{fffd}').count());
+    (letters > 10 * stray)
+        .then(|| text.lines().position(|line| line.contains('\u{fffd}')))?
+        .map(|index| index as u64 + 1)
 }

@@ -14,6 +14,7 @@ mod names;
 pub(crate) mod question;
 pub(crate) mod rows;
 mod stored;
+mod sums;
 
 use saylau_manifest::manifest::ElectionFormat;
 

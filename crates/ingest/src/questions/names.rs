@@ -6,7 +6,7 @@ use saylau_tally::count::{Account, StationCount};
 use saylau_tally::election::{Constituency, Role as OptionRole};
 use saylau_tally::mapping::Layout;
 
-use super::asker::with_option;
+use super::asker::{account_name, with_option};
 use super::question::{Answer, Argument};
 use super::{Asker, Check, figures};
 use crate::count::findings::completeness::stations_in;
@@ -24,6 +24,7 @@ struct Names<'a> {
     stations: &'a [StationCount],
     votes: Vec<u128>,
     are_totals: bool,
+    are_lists: bool,
     tables: &'a [Table],
 }
 
@@ -32,7 +33,12 @@ pub(super) fn check(loaded: &Loaded, format: &ElectionFormat, tables: &[Table], 
         loaded.mappings.iter().any(|mapping| matches!(mapping.layout, Layout::Choice | Layout::Marks | Layout::Cvr));
     for ((contest, count), format) in loaded.election.contests.iter().zip(&loaded.counts).zip(&format.contest) {
         let format = format.get_ref();
-        if format.options.is_none() && !format.assumed.contains(&Assumption::BallotPaper) {
+        let is_listed = format.options.is_none() && !format.assumed.contains(&Assumption::BallotPaper);
+        // Each export of a voting system lists its own names.
+        let has_several_exports = tables.is_empty()
+            && loaded.sources.iter().filter(|source| source.rows_read > 0).count() > 1
+            && loaded.mappings.iter().any(|mapping| mapping.layout == Layout::Cvr);
+        if is_listed && !has_several_exports {
             continue;
         }
         for paper in &contest.constituencies {
@@ -40,14 +46,17 @@ pub(super) fn check(loaded: &Loaded, format: &ElectionFormat, tables: &[Table], 
             let votes = (0..paper.options.len())
                 .map(|option| stations.iter().map(|station| u128::from(station.count.votes[option])).sum())
                 .collect();
-            let names = Names { paper, stations, votes, are_totals: !has_ballots, tables };
+            let names =
+                Names { paper, stations, votes, are_totals: !has_ballots, are_lists: contest.is_of_lists(), tables };
             let is_open = |option: &usize| {
                 paper.options[*option].role == OptionRole::Contender
                     && !format.others.iter().any(|others| others.get_ref() == names.name(*option))
             };
             let open: Vec<usize> = (0..paper.options.len()).filter(is_open).collect();
             let before = asker.len();
-            names.check_odd(&open, asker);
+            if !is_listed {
+                names.check_odd(&open, asker);
+            }
             names.check_alike(&open, asker);
             if names.are_totals && asker.len() == before && contest.votes_each == 1 {
                 names.check_totals(&open, asker);
@@ -66,7 +75,7 @@ fn oddity(name: &str, is_large: bool, are_others_words: bool, is_on_ballots: boo
     let has_signs = name.starts_with(['#', '=', '<', '\\'])
         || (is_on_ballots && name.contains(": "))
         || (!has_letters && (are_others_words || !name.contains(char::is_numeric)));
-    Some(if name.contains(['?', '\u{fffd}']) {
+    Some(if is_garbled(name) {
         msg!("name-garbled")
     } else if words::has(name, "withdrawn") {
         msg!("name-marked-withdrawn")
@@ -79,6 +88,8 @@ fn oddity(name: &str, is_large: bool, are_others_words: bool, is_on_ballots: boo
             || words::has_any(name, &["doubtful", "descriptive-figure", "way", "write-in"])
             || words::says_total(name))
         || is_line
+        || (words::says_total(name) && words::header_role(name).is_some_and(Role::is_figure))
+        || words::has(name, "spoiling")
         || words::option_role(name) == OptionRole::No
         || words::has(name, "protocol")
     {
@@ -118,7 +129,12 @@ impl Names<'_> {
     /// Asks whether a name is a candidate's, after these `answers`.
     fn ask(&self, option: usize, check: Check, text: Message, mut answers: Vec<Answer>, asker: &mut Asker) {
         let (name, (found, place)) = (self.name(option), self.find(option));
-        answers.push(Answer::new([Argument::same(name, name)], msg!("choice-separate-candidate")));
+        let at = if (check == Check::NamesAlike && self.has_rival_nearby(option)) || words::is(name, "reopen") {
+            0
+        } else {
+            answers.len()
+        };
+        answers.insert(at, Answer::new([Argument::same(name, name)], msg!("choice-separate-candidate")));
         answers.extend(found.filter(|(table, _)| check != Check::NamesAlike && !table.is_turned).map(
             |(table, column)| {
                 let ignored = if table.roles[column] == Some(Role::Option) {
@@ -130,6 +146,11 @@ impl Names<'_> {
             },
         ));
         asker.ask_unless(format!("name={name}"), check, place, text, answers);
+    }
+
+    /// Returns `true` if an option has too many votes in one station to be a slip of the pen there.
+    fn has_rival_nearby(&self, option: usize) -> bool {
+        matches!(self.stations, [station] if 4 * u128::from(station.count.votes[option]) >= figures::votes(station) && station.count.votes[option] > 20)
     }
 
     /// Asks about each name that may be no candidate's.
@@ -146,6 +167,7 @@ impl Names<'_> {
                     .iter()
                     .any(|other| *other != option && words::option_role(self.name(*other)) != OptionRole::Contender);
             if let Some(why) = oddity(name, is_large, are_others_words, !self.are_totals)
+                .or_else(|| self.is_unlike_others(option, open).then(|| msg!("name-unlike-others")))
                 && !is_answer
                 && !asker.is_confirmed_name(name)
             {
@@ -154,12 +176,32 @@ impl Names<'_> {
         }
     }
 
+    /// Returns `true` for an abbreviation among the names of people, and for a code such as 99 among 1, 2 and 3.
+    fn is_unlike_others(&self, option: usize, open: &[usize]) -> bool {
+        let (name, mut others) =
+            (self.name(option), open.iter().filter(|other| **other != option).map(|other| self.name(*other)));
+        let is_short =
+            !name.contains(' ') && (1..=4).contains(&name.chars().filter(|letter| letter.is_alphabetic()).count());
+        if open.len() < 3 {
+            false
+        } else if name.len() > 1 && name.bytes().all(|digit| digit == b'9') {
+            others.all(|other| other.parse().is_ok_and(|code: usize| code <= 2 * open.len()))
+        } else if is_short && name.contains('.') && name.contains(char::is_lowercase) {
+            others.all(|other| other.contains(' ') || !other.contains('.'))
+        } else {
+            is_short
+                && !self.are_lists
+                && !name.contains(char::is_lowercase)
+                && others.all(|other| other.contains(' ') && other.contains(char::is_lowercase))
+        }
+    }
+
     fn ask_about_odd(&self, option: usize, why: &Message, asker: &mut Asker) {
         let name = self.name(option);
         let mut answers = vec![with_option("invalid", name, msg!("choice-spoilt-ballots"))];
         let others = || with_option("others", name, msg!("choice-other-valid-votes"));
         match words::header_role(name) {
-            _ if name.contains(['?', '\u{fffd}']) => {
+            _ if is_garbled(name) => {
                 answers = vec![Answer::new([Argument::placeholder("encoding", "NAME")], msg!("choice-other-encoding"))];
             }
             _ if words::has(name, "withdrawn") => {
@@ -170,7 +212,10 @@ impl Names<'_> {
             }
             Some(Role::Account(account)) if self.are_totals && account != Account::Invalid => answers.insert(
                 0,
-                Answer::new([Argument::same(name, account.name())], msg!("choice-is-figure", likely = account.name())),
+                Answer::new(
+                    [Argument::same(name, account.name())],
+                    msg!("choice-is-figure", likely = account_name(account)),
+                ),
             ),
             _ if words::is(name, "doubtful") && name.contains(' ') => {
                 answers.push(Answer::new([Argument::same(name, "Against all")], msg!("choice-against-all")));
@@ -282,4 +327,11 @@ impl Names<'_> {
         let others: Vec<_> = open.iter().filter(|other| **other != option).map(style).collect();
         others.len() > 1 && others.iter().all(|other| *other == others[0]) && style(&option) != others[0]
     }
+}
+
+/// Returns `true` if a name was probably decoded wrongly. Cyrillic read as Latin consists of accented letters alone.
+fn is_garbled(name: &str) -> bool {
+    let mut letters = name.chars().filter(|letter| letter.is_alphabetic());
+    name.contains(['?', '\u{fffd}'])
+        || (letters.clone().count() > 1 && letters.all(|letter| ('À'..='ÿ').contains(&letter)))
 }

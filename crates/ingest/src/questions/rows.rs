@@ -6,16 +6,19 @@ use jiff::civil::Date;
 use saylau_i18n::message::msg;
 use saylau_sources::ballots::groups::{MAX_PATTERNS, pattern};
 use saylau_sources::form;
+use saylau_sources::values::{decimal, spreadsheet_day};
 
 use super::asker::{Confirm, skip_rows, with_option};
+use super::columns::ignore;
 use super::question::{Answer, Argument};
-use super::{Asker, Check, files, listed};
+use super::{Asker, Check, files, listed, sums};
 use crate::dictionary::cells::{day_part, days, is_nothing};
 use crate::dictionary::role::Role;
 use crate::dictionary::words;
 use crate::table::filter::RowFilter;
 use crate::table::head::clean;
-use crate::table::{Shape, Table, Value};
+use crate::table::paths::file_name;
+use crate::table::{RowKind, Shape, Table, Value, trailer};
 
 /// The facts that rows are checked against.
 #[derive(Default)]
@@ -40,6 +43,9 @@ pub(crate) fn check(table: &Table, context: &Context, asker: &mut Asker) {
             check_stations(table, column, asker);
         }
     }
+    if !table.contains_ballots() {
+        sums::check(table, asker);
+    }
     if table.shape == Some(Shape::Ballots) {
         for column in table.columns(Role::Weight) {
             check_weights(table, column, asker);
@@ -47,6 +53,7 @@ pub(crate) fn check(table: &Table, context: &Context, asker: &mut Asker) {
         for column in table.columns(Role::Ballot) {
             check_numbers(table, column, asker);
         }
+        check_row_count(table, asker);
         check_empty_lines(table, asker);
         check_order(table, asker);
         if let Some(roll) = context.roll {
@@ -63,9 +70,17 @@ fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Ask
         return;
     }
     let values = table.values(column);
-    if role.is_none() && values.iter().all(|value| value.text.is_empty()) {
+    if role.is_none() && values.iter().all(|value| value.text.is_empty() || words::is(&value.text, "null")) {
         return;
     }
+    // The title of a motion may have any word.
+    let motions = table.column(Role::Contest).map(|motions| &table.rows.columns[motions]);
+    let is_title = |cell: &str| {
+        cell.split(' ').count() > 4
+            && table.contains_ballots()
+            && !table.reduced.contains_key(&column)
+            && motions.is_some_and(|motions| table.determines(motions, &table.rows.columns[column]))
+    };
     let choice = if table.reduced.contains_key(&column) {
         None
     } else {
@@ -83,8 +98,10 @@ fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Ask
     let is_doubtful = |value: &&Value| {
         let cell = value.text.as_ref();
         let is_spoilt = || words::no_vote(cell).is_some() || words::has(cell, "invalid");
-        let says_so =
-            cell.contains(char::is_alphabetic) && (words::has(cell, "uncounted") || (!is_label && is_spoilt()));
+        let says_so = cell.contains(char::is_alphabetic)
+            && (words::has(cell, "uncounted")
+                || (!is_label && (is_spoilt() || (!table.contains_ballots() && words::has(cell, "withdrawn")))))
+            && !is_title(cell);
         let is_other_status = is_status
             && (values.len() > 1 || words::is(cell, "unmarked"))
             && !words::is(cell, "counted")
@@ -131,7 +148,11 @@ fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Ask
         let spoilt = (table.shape == Some(Shape::Ballots) && !is_label && !cell.is_empty())
             .then(|| with_option("invalid", cell, msg!("choice-are-spoilt")));
         let skipped = skip_rows(table, column, cell);
-        let answers = [skipped].into_iter().chain(spoilt).chain([Answer::new([counted], msg!("choice-count-them"))]);
+        let mut answers: Vec<Answer> = [skipped].into_iter().chain(spoilt).collect();
+        let is_only_unknown =
+            is_status && !has_counted && !words::has_any(cell, &["uncounted", "withdrawn", "invalid", "unmarked"]);
+        answers
+            .insert(if is_only_unknown { 0 } else { answers.len() }, Answer::new([counted], msg!("choice-count-them")));
         let text = msg!("ask-flagged-rows", column = table.label(column), rows, all, cell);
         asker.ask_unless(
             format!("value={cell}"),
@@ -166,28 +187,74 @@ fn check_stations(table: &Table, column: usize, asker: &mut Asker) {
     );
 }
 
-/// Asks about weights such as `1.200` among whole numbers, where the point may separate thousands.
+/// Asks about weights such as `1.200` among whole numbers, where the sign may separate thousands, and about those of a survey.
 fn check_weights(table: &Table, column: usize, asker: &mut Asker) {
     let values = table.filled(column);
-    let (pointed, whole): (Vec<&Value>, Vec<&Value>) = values.iter().partition(|value| value.text.contains('.'));
-    let may_be_thousands = |value: &&Value| {
-        !value.text.starts_with('0')
-            && value.text.rsplit('.').next().is_some_and(|end| end.len() == 3 && !end.contains(','))
-    };
-    if let Some(value) = pointed.first()
-        && !whole.is_empty()
-        && pointed.iter().all(may_be_thousands)
+    // The weights of a survey are fractions near 1, and belong to no named voter.
+    let numbers = || values.iter().filter_map(|value| decimal(&value.text, false));
+
+    if !table.has(Role::Voter)
+        && values.len() > 20
+        && numbers().all(|weight| weight < 5.into())
+        && numbers().filter(|weight| weight.scale() > 2).count() > values.len() / 2
     {
-        let cell = value.text.as_ref();
-        let advice = [Answer::advice(msg!("hint-remove-separator"))];
-        let text = msg!("ask-decimal-point", cell);
+        let text = msg!("ask-survey-weights", column = table.label(column));
         asker.doubt(
-            Check::NotANumber,
-            table.place_of(column, |own| own == cell),
+            Check::ColumnUnexplained,
+            table.name(),
             text,
-            advice,
-            Confirm { subject: "weight", meaning: msg!("choice-yes") },
+            [ignore(table, column)],
+            Confirm { subject: "weight", meaning: msg!("choice-apply-weight") },
         );
+    }
+    // A file has semicolons where the comma is the decimal sign.
+    for sign in if table.head.opening.delimiter == b';' { &['.', ','][..] } else { &['.'] } {
+        let (marked, whole): (Vec<&Value>, Vec<&Value>) = values.iter().partition(|value| value.text.contains(*sign));
+        let may_be_thousands = |value: &&Value| {
+            !value.text.starts_with('0')
+                && value.text.rsplit(*sign).next().is_some_and(|end| end.len() == 3 && !end.contains([',', '.']))
+        };
+        if let Some(value) = marked.first()
+            && !whole.is_empty()
+            && marked.iter().all(may_be_thousands)
+        {
+            let cell = value.text.as_ref();
+            let advice = [Answer::advice(msg!("hint-remove-separator"))];
+            let text = if *sign == '.' { msg!("ask-decimal-point", cell) } else { msg!("ask-thousands-comma", cell) };
+            asker.doubt(
+                Check::NotANumber,
+                table.place_of(column, |own| own == cell),
+                text,
+                advice,
+                Confirm { subject: "weight", meaning: msg!("choice-yes") },
+            );
+        }
+    }
+}
+
+/// Compares a count of the rows below the ballots with the ballots.
+fn check_row_count(table: &Table, asker: &mut Asker) {
+    let rows = |is_wanted: &dyn Fn(RowKind) -> bool| {
+        (0..table.rows.len())
+            .filter(|row| is_wanted(table.kinds[*row]))
+            .map(|row| table.rows.counts.at(row))
+            .sum::<u64>()
+    };
+    let trailer = trailer::find(table);
+    for stated in table.head.titles.iter().chain(&trailer).filter_map(trailer::stated_rows) {
+        let (counted, all) = (rows(&|kind| kind == RowKind::Counted), rows(&|kind| kind != RowKind::Note));
+        // The line may count the rows that a filter leaves out.
+        if stated != counted && stated.saturating_add(trailer.len() as u64) != all {
+            let text = msg!("ask-stated-rows", stated, counted);
+            let advice = [Answer::advice(msg!("hint-get-complete-file"))];
+            asker.doubt(
+                Check::TotalDiffers,
+                table.name(),
+                text,
+                advice,
+                Confirm { subject: &file_name(&table.head.path), meaning: msg!("choice-table-right") },
+            );
+        }
     }
 }
 
@@ -221,7 +288,8 @@ fn check_days(table: &Table, column: usize, context: &Context, asker: &mut Asker
     };
     let mut others: BTreeMap<String, u64> = BTreeMap::new();
     for value in table.values(column) {
-        let days = days(&value.text);
+        let mut days = days(&value.text);
+        days.extend(spreadsheet_day(&value.text));
         if !days.is_empty() && !days.iter().any(is_in_time) {
             *others.entry(day_part(&value.text).to_owned()).or_default() += value.rows;
         }

@@ -23,6 +23,9 @@ use crate::exports::own_cells::plain_address;
 
 /// A column with at most this many distinct cells in the sample is always part of the group key.
 const FEW_VALUES: usize = 64;
+
+/// A weight with more decimals is refused.
+const MAX_WEIGHT_DECIMALS: u8 = 6;
 /// Reads all rows of the tables of ballots among `tables`.
 pub(crate) fn read(tables: &mut [Table], files: &Files, options: &Options) -> Result<(), Error> {
     let mut tables: Vec<&mut Table> = tables.iter_mut().filter(|table| table.contains_ballots()).collect();
@@ -291,7 +294,12 @@ pub(crate) fn weight(table: &Table) -> Option<Weight> {
     };
     Some(Weight {
         column: form::Position(column),
-        decimals: values.iter().filter_map(decimals).max().unwrap_or(0),
+        decimals: values
+            .iter()
+            .filter_map(decimals)
+            .filter(|decimals| *decimals <= MAX_WEIGHT_DECIMALS)
+            .max()
+            .unwrap_or(0),
         decimal_comma,
     })
 }

@@ -3,6 +3,7 @@
 use saylau_tally::count::Account;
 
 use super::Table;
+use super::evidence::{is_identifier, is_signed};
 use super::head::{TrimmedRow, parse_rows};
 use crate::dictionary::cells::{days, figure};
 use crate::dictionary::role::Role;
@@ -44,10 +45,11 @@ pub(crate) fn is_descriptive(table: &Table, column: usize) -> bool {
         let numbers_rows = match words::normalise(header).as_str() {
             "" | "n" if !header.contains(['#', '№']) => {
                 let numbers = table.counted.iter().map(|row| figure(table.rows.cell(row, column)));
-                numbers
-                    .clone()
-                    .zip(numbers.skip(1))
-                    .all(|(one, next)| next.is_some() && one.and_then(|one| one.checked_add(1)) == next)
+                (column == 0 || table.counted.len() > 1)
+                    && numbers
+                        .clone()
+                        .zip(numbers.skip(1))
+                        .all(|(one, next)| next.is_some() && one.and_then(|one| one.checked_add(1)) == next)
             }
             "" => true,
             _ => words::is(header, "row-number"),
@@ -56,7 +58,12 @@ pub(crate) fn is_descriptive(table: &Table, column: usize) -> bool {
         let is_share = words::is_share(header)
             && (header.contains('%')
                 || table.values(column).iter().all(|value| !value.text.parse().is_ok_and(|whole: u64| whole > 100)));
-        has_percentages || numbers_rows || is_share || words::is(header, "descriptive-figure")
+        has_percentages
+            || numbers_rows
+            || is_share
+            || is_identifier(table, column)
+            || is_signed(table, column)
+            || words::is(header, "descriptive-figure")
     } else {
         words::has_any(header, &["notes", "method", "descriptive", "descriptive-figure"])
     }

@@ -1,6 +1,7 @@
 //! A file or sheet with its rows and the role of each column.
 
 pub(crate) mod ballots;
+pub(crate) mod evidence;
 pub(crate) mod figures;
 pub(crate) mod filter;
 pub(crate) mod form;
@@ -8,6 +9,7 @@ pub(crate) mod head;
 pub mod paths;
 pub(crate) mod rows;
 pub(crate) mod stored;
+pub(crate) mod trailer;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::io::Read;
@@ -109,6 +111,10 @@ pub(crate) struct Table {
     pub lowest: Vec<u64>,
     /// The columns in which the user says that ballot numbers restart.
     pub within: Vec<usize>,
+    /// The columns whose empty cells repeat the cell above.
+    pub merged: Vec<usize>,
+    /// Whether the rows are places without a name, which are added up.
+    pub are_rows_added: bool,
     /// The rows below the figures.
     pub notes: Vec<TrimmedRow>,
 }
@@ -144,6 +150,8 @@ impl Table {
             reduced: BTreeMap::new(),
             lowest: Vec::new(),
             within: Vec::new(),
+            merged: Vec::new(),
+            are_rows_added: false,
             notes: Vec::new(),
             head,
         };
@@ -198,6 +206,14 @@ impl Table {
         self.rows.columns.extend([name, folder].map(|value| Column::constant(value, self.rows.counts.len())));
         self.frequencies = vec![OnceLock::new(); self.headers.len()];
         self.joined = Mutex::default();
+    }
+
+    /// Makes the empty cells of a column repeat the cell above.
+    pub(crate) fn fill_down(&mut self, column: usize) {
+        self.rows.columns[column].fill_down();
+        self.merged.push(column);
+        self.joined = Mutex::default();
+        self.update_counted();
     }
 
     pub(crate) fn update_counted(&mut self) {

@@ -14,9 +14,6 @@ use saylau_tally::text::is_file_manager_name;
 /// The maximum number of files that folders may expand to.
 const MAX_FILES: usize = 100_000;
 
-/// The deepest nesting of folders that is searched.
-const MAX_DEPTH: usize = 16;
-
 /// Expands folders into their files, sorted by name, and removes duplicates. Skips dot files and the lock files that a
 /// spreadsheet program leaves next to an open workbook.
 ///
@@ -28,7 +25,7 @@ pub fn expand(paths: &[InputPath]) -> Result<Vec<InputPath>, Error> {
     for path in paths {
         if path.is_dir() {
             let before = found.len();
-            collect_files(path, &mut found, MAX_DEPTH)?;
+            collect_files(path, &mut found)?;
             if found.len() == before {
                 return Err(Error::new(ErrorKind::Missing, path.display().to_string(), msg!("folder-empty")));
             }
@@ -80,15 +77,15 @@ fn unreadable(path: &InputPath, error: &io::Error) -> Error {
     }
 }
 
-fn collect_files(folder: &InputPath, found: &mut Vec<InputPath>, depth_left: usize) -> Result<(), Error> {
+fn collect_files(folder: &InputPath, found: &mut Vec<InputPath>) -> Result<(), Error> {
     let name = folder.display().to_string();
     for (entry, kind) in folder.read_dir().map_err(|error| cannot_read(&name, &error))? {
         if is_clutter(&entry.to_string_lossy()) {
             continue;
         }
         // Symbolic links are skipped: they may lead anywhere, even in a cycle.
-        if kind == Entry::Folder && depth_left > 0 {
-            collect_files(&folder.join(&entry), found, depth_left - 1)?;
+        if kind == Entry::Folder {
+            collect_files(&folder.join(&entry), found)?;
         } else if kind == Entry::File {
             found.push(folder.join(&entry));
         }

@@ -12,13 +12,19 @@ use super::head::clean;
 #[derive(Clone)]
 pub(crate) struct Column {
     pub values: Arc<[String]>,
+    /// The cells that end in a space which the engine does not trim, such as U+00A0.
+    pub padded: Arc<[String]>,
     codes: Ints,
 }
 
 impl Column {
     /// Creates a column with the same value in all `rows`.
     pub(crate) fn constant(value: String, rows: usize) -> Self {
-        Self { codes: Ints::repeat(u64::from(!value.is_empty()), rows), values: [String::new(), value].into() }
+        Self {
+            codes: Ints::repeat(u64::from(!value.is_empty()), rows),
+            values: [String::new(), value].into(),
+            padded: Arc::default(),
+        }
     }
 
     /// Creates a column from raw cells. Those that are equal once they are cleaned get one code.
@@ -26,7 +32,7 @@ impl Column {
         // Cells that are clean already are known to differ.
         let mut values: Vec<String> = dictionary.cells().map(clean).collect();
         if values.iter().map(String::as_bytes).eq(dictionary.cells()) {
-            return Self { values: values.into(), codes };
+            return Self { values: values.into(), codes, padded: Arc::default() };
         }
         let mut known = FxHashMap::default();
         let mut recode = |value: String| {
@@ -36,7 +42,13 @@ impl Column {
         let recoded: Vec<usize> = values.iter().cloned().map(&mut recode).collect();
         let mut first = recoded.iter().scan(0, |next, code| Some((code == next).then(|| *next += 1).is_some()));
         values.retain(|_| first.next() == Some(true));
-        Self { values: values.into(), codes: (0..codes.len()).map(|row| recoded[codes.index_at(row)] as u64).collect() }
+        let cells = dictionary.cells().map(|cell| String::from_utf8_lossy(cell.trim_ascii()));
+        let padded = cells.filter(|cell| cell.trim() != cell).map(String::from).collect();
+        Self {
+            padded,
+            values: values.into(),
+            codes: (0..codes.len()).map(|row| recoded[codes.index_at(row)] as u64).collect(),
+        }
     }
 
     #[inline]
@@ -47,6 +59,18 @@ impl Column {
     #[inline]
     pub(crate) fn cell(&self, row: usize) -> &str {
         &self.values[self.code(row)]
+    }
+
+    pub(crate) fn fill_down(&mut self) {
+        let mut above = 0;
+        self.codes = (0..self.codes.len())
+            .map(|row| {
+                if self.code(row) != 0 {
+                    above = self.code(row) as u64;
+                }
+                above
+            })
+            .collect();
     }
 
     /// Returns the column whose cells are the filled cells of both, with `/` between them.
@@ -67,7 +91,7 @@ impl Column {
             last.1
         };
         let codes = (0..self.codes.len()).map(code).collect();
-        Self { values: values.into(), codes }
+        Self { values: values.into(), codes, padded: Arc::default() }
     }
 }
 

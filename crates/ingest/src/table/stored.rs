@@ -15,6 +15,7 @@ use saylau_sources::form::ValueKind;
 use saylau_tally::count::Account;
 use toml::Spanned;
 
+use super::evidence::has_gaps;
 use super::filter::resolve;
 use super::head::{Head, TrimmedRow, parse_rows};
 use super::{RowKind, Shape, Table, ballots};
@@ -204,7 +205,9 @@ impl Table {
             .collect();
         for column in self.open_columns() {
             let is_time = || {
-                self.mostly(column, |cell| !days(cell).is_empty()) && !words::has(&self.headers[column], "descriptive")
+                self.mostly(column, |cell| !days(cell).is_empty())
+                    && !words::has(&self.headers[column], "descriptive")
+                    && !has_gaps(self, column)
             };
             let role = stated.get(&column).copied().or_else(|| words::header_role(&self.headers[column]));
             self.roles[column] = match role {

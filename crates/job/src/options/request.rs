@@ -162,7 +162,12 @@ impl Details {
 impl Controls {
     /// Adds figures of the whole election, such as `ballots=500,invalid=9`. Returns `None` if `text` is invalid.
     pub(crate) fn add_figures(&mut self, text: &str) -> Option<()> {
-        for pair in text.split(',') {
+        // A comma before a digit separates thousands.
+        let mut rest = text;
+        while !rest.is_empty() {
+            let end = rest.match_indices(',').find(|(at, _)| !rest[at + 1..].starts_with(char::is_numeric));
+            let pair;
+            (pair, rest) = end.map_or((rest, ""), |(at, _)| (&rest[..at], &rest[at + 1..]));
             let (name, figure) = pair.split_once('=')?;
             self.overall.insert(FIGURES.into_iter().find(|known| *known == name.trim())?, words::figure(figure)?);
         }

@@ -15,6 +15,8 @@ pub struct Question {
     pub(crate) choose: usize,
     /// The text that introduces a suggested command in the terminal, and that command's options.
     pub(crate) advice: Option<(Message, String)>,
+    /// A line for each column of the table, if the question is how to read it.
+    pub(crate) columns: Vec<Message>,
 }
 
 /// A possible answer to a [`Question`].
@@ -65,6 +67,7 @@ impl From<&import::Question> for Question {
             text: question.headline(),
             answers: answers.map(answer).collect(),
             choose: 1,
+            columns: question.details.iter().skip(1).cloned().collect(),
         }
     }
 }
@@ -101,6 +104,11 @@ impl Answer {
 /// Methods for the programs of this workspace.
 #[doc(hidden)]
 impl Question {
+    /// Returns a line for each column of the table, if the question is how to read it.
+    pub fn columns(&self) -> &[Message] {
+        &self.columns
+    }
+
     /// Returns the question followed by an invocation of `command` that answers it, if there is one.
     pub fn advice(&self, command: &str) -> Option<Message> {
         let (text, options) = self.advice.as_ref()?;

@@ -11,9 +11,9 @@ use saylau_tally::mapping;
 use toml::Spanned;
 
 use super::{Spellings, TableContext, missing_column};
-use crate::described::{Description, StationColumns};
 use crate::format::{EmptyVotes, VersionsFormat};
 use crate::sources::{ColumnsByOption, ContestSelector, Layout, SourceContext, SourceSettings};
+use crate::totals::{Description, StationColumns};
 use crate::values::{OneOrMany, many};
 use crate::versions;
 

@@ -161,11 +161,13 @@ impl SourceFileReader<'_> {
 
     fn locate(&self, place: PlaceKey) -> Result<Located, Reason> {
         let columns = &self.figures.columns;
+        let spellings = &self.source.ballots.places;
         let named = |column: Option<usize>, text: u32| column.map(|column| (column, self.texts.text(text)));
         let cells = PlaceCells {
             station: columns.station.first().copied(),
             constituency: named(columns.constituency, place.constituency),
-            region: named(columns.region, place.region),
+            region: named(columns.region, place.region)
+                .map(|(column, name)| (column, spellings.get(name).map_or(name, String::as_str))),
         };
         cells.locate(self.scope, self.contest(place)?, self.texts.text(place.station))
     }

@@ -3,8 +3,9 @@
 //! calamine decodes the formula of every defined name in quadratic time. Excel limits a formula to 16 KB, but one of
 //! several megabytes compresses to a few kilobytes and would take days.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::io::{Cursor, Read};
+use std::ops::RangeInclusive;
 
 use calamine::{Reader, Xlsb, XlsbError};
 use saylau_i18n::message::msg;
@@ -21,10 +22,15 @@ use crate::opening::OpenSettings;
 const MAX_MOVED_BYTES: u64 = 1 << 36;
 
 const ROW: u16 = 0x0000;
+/// The records of cells with a value, which begin with their column and format.
+const CELLS: RangeInclusive<u16> = 0x0002..=0x000B;
 const NAME: u16 = 0x0027;
+const FONT: u16 = 0x002B;
+const FORMAT: u16 = 0x002F;
 const COLUMNS: u16 = 0x003C;
 const SHEET: u16 = 0x009C;
 const MERGED: u16 = 0x00B0;
+const CELL_FORMATS: u16 = 0x0269;
 
 /// Rejects a workbook whose defined names would take too long to decode.
 pub(super) fn check_name_formulas(name: &str, content: &[u8]) -> Result<(), Error> {
@@ -54,8 +60,10 @@ pub(super) fn read<'l>(name: &'l str, content: &'l [u8], wanted: &'l OpenSetting
     let failed = move |error: XlsbError| broken(name, Format::Xlsb, &error.to_string());
     let (mut book, mut parts) = (Xlsb::new(Cursor::new(content)).map_err(failed)?, Parts::from_xlsb(content, sheets));
     let all = book.sheets_metadata().to_vec();
+    let struck =
+        parts.as_mut().and_then(|parts| parts.member("xl/styles.bin")).map_or_default(|styles| struck_formats(&styles));
     let read = move |sheet: &str| {
-        let layout = parts.as_mut().and_then(|parts| Some(layout(&parts.cells(sheet)?))).unwrap_or_default();
+        let layout = parts.as_mut().and_then(|parts| Some(layout(&parts.cells(sheet)?, &struck))).unwrap_or_default();
         let (mut text, mut cells) =
             (SheetText::new(wanted, layout), book.worksheet_cells_reader(sheet).map_err(failed)?);
         while let Some(cell) = cells.next_cell().map_err(failed)? {
@@ -82,25 +90,58 @@ fn wide_text(bytes: &[u8]) -> Option<(String, &[u8])> {
     Some((encoding_rs::UTF_16LE.decode_without_bom_handling(text).0.into_owned(), rest))
 }
 
-fn layout(cells: &[u8]) -> Layout {
+/// Returns the numbers of the cell formats whose font is struck out.
+fn struck_formats(styles: &[u8]) -> BTreeSet<u32> {
+    let fonts: Vec<bool> =
+        records(styles, FONT).map(|font| font.get(2).is_some_and(|flags| flags & 0x08 > 0)).collect();
+    let formats = all_records(styles).skip_while(|(kind, _)| *kind != CELL_FORMATS).filter(|(kind, _)| *kind == FORMAT);
+    let is_struck =
+        |format: &[u8]| u32_at(format, 4).is_ok_and(|fields| fonts.get(fields as usize & 0xFFFF) == Some(&true));
+    (0..).zip(formats).filter(|(_, (_, format))| is_struck(format)).map(|(number, _)| number).collect()
+}
+
+fn struck_cells(cells: &[u8], formats: &BTreeSet<u32>) -> BTreeSet<(u32, u32)> {
+    let (mut struck, mut row) = (BTreeSet::new(), 0);
+    for (kind, record) in all_records(cells) {
+        match (kind, u32_at(record, 0), u32_at(record, 4)) {
+            (ROW, Ok(number), _) => row = number,
+            (_, Ok(column), Ok(format)) if CELLS.contains(&kind) && formats.contains(&(format & 0x00FF_FFFF)) => {
+                struck.insert((row, column));
+            }
+            _ => {}
+        }
+    }
+    struck
+}
+
+fn layout(cells: &[u8], struck: &BTreeSet<u32>) -> Layout {
     let range = |record: &[u8], last| Some(u32_at(record, 0).ok()?..u32_at(record, last).ok()?.checked_add(1)?);
     let all = |kind, (at, flag): (usize, u8), last| {
         let hidden = records(cells, kind).filter(|record| record.get(at).is_some_and(|flags| flags & flag > 0));
         hidden.filter_map(|record| range(record, last)).collect()
     };
     let merged = records(cells, MERGED).map(|record| [0, 4, 8, 12].map(|at| u32_at(record, at).unwrap_or(0))).collect();
-    Layout { rows: all(ROW, (11, 0x10), 0), columns: all(COLUMNS, (16, 1), 4), merged, ..Layout::default() }
+    let mut rows: Vec<_> = all(ROW, (11, 0x10), 0);
+    rows.extend(
+        records(cells, ROW)
+            .filter(|record| record.get(8..10) == Some(&[0, 0]) && record.get(11).is_some_and(|flags| flags & 0x20 > 0))
+            .filter_map(|record| range(record, 0)),
+    );
+    Layout { rows, columns: all(COLUMNS, (16, 1), 4), merged, struck: struck_cells(cells, struck) }
 }
 
 /// Returns the records of type `kind` in an archive member.
-fn records(mut member: &[u8], kind: u16) -> impl Iterator<Item = &[u8]> {
-    let all = std::iter::from_fn(move || {
+fn records(member: &[u8], kind: u16) -> impl Iterator<Item = &[u8]> {
+    all_records(member).filter_map(move |(own, record)| (own == kind).then_some(record))
+}
+
+fn all_records(mut member: &[u8]) -> impl Iterator<Item = (u16, &[u8])> {
+    std::iter::from_fn(move || {
         let (kind, length) = head(&mut member)?;
         let record;
         (record, member) = member.split_at_checked(usize::try_from(length).ok()?)?;
         Some((kind, record))
-    });
-    all.filter_map(move |(own, record)| (own == kind).then_some(record))
+    })
 }
 
 /// Reads the type and length of the next record.
@@ -142,9 +183,10 @@ mod tests {
     #[test]
     fn detects_hidden_and_merged_cells() {
         let rows = [record(&[0], &[3, 0, 0x012C]), record(&[0], &[4, 0, 0x1000_012C])];
-        let Layout { rows, columns, .. } = layout(&[record(&[0x3C], &[2, 3, 9, 0, 1]), rows.concat()].concat());
+        let Layout { rows, columns, .. } =
+            layout(&[record(&[0x3C], &[2, 3, 9, 0, 1]), rows.concat()].concat(), &BTreeSet::new());
         assert_eq!([rows, columns].concat(), [4..5, 2..4]);
-        assert_eq!(layout(&record(&[0xB0, 0x01], &[6, 7, 2, 2])).merged, [[6, 7, 2, 2]]);
+        assert_eq!(layout(&record(&[0xB0, 0x01], &[6, 7, 2, 2]), &BTreeSet::new()).merged, [[6, 7, 2, 2]]);
         let sheet = record(&[0x9C, 0x01], &[0, 1, 2, 0x0031_0072, 2, 0x0042_0041]);
         assert_eq!(sheets(&sheet), [("AB".to_owned(), "r1".to_owned())].into());
     }
@@ -169,5 +211,15 @@ mod tests {
             check_name_formulas("book.xlsb", &endless).unwrap_err().message().contains_like("@xls-names-too-long()")
         );
         assert!(check_name_formulas("book.xlsb", &book(16 << 10)).is_ok());
+    }
+
+    #[test]
+    fn finds_struck_cells() {
+        let fonts = [[0x2B, 4, 0, 0, 0, 0], [0x2B, 4, 0, 0, 8, 0]].concat();
+        let format = |font: u8| [0x2F, 8, 0, 0, 0, 0, font, 0, 0, 0];
+        let styles = [&fonts[..], &format(1), &[0xE9, 0x04, 0], &format(0), &format(1)].concat();
+        let cell = |column: u8, format: u8| [0x02, 8, column, 0, 0, 0, format, 0, 0, 0];
+        let cells = [&[0, 4, 6, 0, 0, 0][..], &cell(1, 0), &cell(2, 1)].concat();
+        assert_eq!(struck_cells(&cells, &struck_formats(&styles)), [(6, 2)].into());
     }
 }

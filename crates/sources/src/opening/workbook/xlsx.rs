@@ -81,6 +81,10 @@ impl<'c> Parts<'c> {
         Some(Self { book, sheets, targets, styled: Styled::default(), is_uncalculated: false })
     }
 
+    pub(super) fn member(&mut self, name: &str) -> Option<Vec<u8>> {
+        member(&mut self.book, name)
+    }
+
     /// Returns the member with a sheet's cells.
     pub(super) fn cells(&mut self, sheet: &str) -> Option<Vec<u8>> {
         member(&mut self.book, &in_book(self.targets.get(self.sheets.get(sheet)?)?))
@@ -90,8 +94,9 @@ impl<'c> Parts<'c> {
     pub(super) fn marks(&mut self, sheet: &str) -> Option<Marks> {
         let xml = self.cells(sheet)?;
         // Most sheets have no such metadata, so avoid parsing them twice.
-        let has_any =
-            ["hidden=\"1", "hidden=\"t", "hidden='", "superscript", "strike", "f>"].iter().any(|word| has(&xml, word));
+        let has_any = ["hidden=\"1", "hidden=\"t", "hidden='", "ht=\"0", "superscript", "strike", "f>"]
+            .iter()
+            .any(|word| has(&xml, word));
         let is_styled = !self.styled.texts.is_empty() || !self.styled.formats.is_empty();
         let mut marks = if has_any || is_styled { parse_marks(&xml, &self.styled) } else { Marks::default() };
         let merged = memmem::find(&xml, b"mergeCell ").and_then(|at| memchr::memrchr(b'<', &xml[..at]));
@@ -254,7 +259,12 @@ fn parse_marks(xml: &[u8], styled: &Styled) -> Marks {
                 }
                 "row" => {
                     (row, column) = (number(&start, "r").unwrap_or(row.saturating_add(1)), 0);
-                    marks.layout.rows.extend(is_true(&start, "hidden").then(|| row.saturating_sub(1)..row));
+                    let is_flat =
+                        attribute(&start, "ht").is_some_and(|height| height.trim_matches(['0', '.']).is_empty());
+                    marks
+                        .layout
+                        .rows
+                        .extend((is_flat || is_true(&start, "hidden")).then(|| row.saturating_sub(1)..row));
                 }
                 "c" => {
                     column = attribute(&start, "r").map_or(column.saturating_add(1), |name| column_of(&name));

@@ -83,6 +83,9 @@ pub struct TotalsFormat {
     pub figures: BTreeMap<Spanned<String>, OneOrMany<ColumnName>>,
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub choices: BTreeMap<Spanned<String>, Spanned<String>>,
+    /// Other spellings of regions.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub places: BTreeMap<String, String>,
     pub versions: Option<Spanned<VersionsFormat>>,
 }
 
@@ -118,6 +121,7 @@ impl TotalsFormat {
             columns: unspanned(ColumnsFormat::default()),
             figures: BTreeMap::new(),
             choices: BTreeMap::new(),
+            places: BTreeMap::new(),
             versions: None,
         }
     }
@@ -344,6 +348,7 @@ pub(super) fn read(context: &SourceContext, format: Spanned<TotalsFormat>) -> Re
         is_result: false,
         ballots: crate::BallotRules {
             flags: context.flags(format.revision.as_ref())?,
+            places: format.places.clone(),
             beside_ballots: format.beside_ballots,
             ..crate::BallotRules::default()
         },
