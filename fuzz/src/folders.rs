@@ -7,7 +7,7 @@ use saylau_ingest::{Loaded, Options, lines_at, load};
 use saylau_record::certification::Certification;
 use saylau_report::{Documents, verify};
 use saylau_sources::error::{Error, ErrorKind};
-use saylau_sources::excerpt::render_finding;
+use saylau_sources::excerpt::{Style, render_finding};
 use saylau_tally::count::ContestCount;
 use saylau_tally::law::{ContestResult, Edition, decide_election};
 use saylau_tally::text::Language;
@@ -317,7 +317,8 @@ fn assert_consistent(folder: &Path, loaded: &Loaded) {
         let row =
             finding.place.as_ref().and_then(|place| Some((place.line, lines.get(&(place.file.clone(), place.line))?)));
         let row = row.map(|(line, text)| (line, text.as_str()));
-        let shown = render_finding(finding, "words", row, ("here", None), false, Language::English);
+        let shown =
+            render_finding(finding, "words", row, ("here", None), Style { colour: false, language: Language::English });
         assert!(shown.contains(&finding.code));
     }
 }

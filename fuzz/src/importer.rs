@@ -3,7 +3,7 @@
 use jiff::civil::date;
 use saylau_ingest::Check;
 use saylau_ingest::import::{Candidate, DraftChoices, ImportError, ReadOptions, Request, import, inspect};
-use saylau_ingest::{ErrorKind, Options};
+use saylau_ingest::{Digests, ErrorKind, Files, Options};
 use saylau_sources::input::InputPath;
 use saylau_tally::{Kind, Rule};
 
@@ -112,10 +112,14 @@ fn run(bytes: &[u8]) {
     let limits = |threads| Options { threads: Some(threads), max_bytes: Some(1 << 20), ..Options::default() };
     let files = [FOLDER.with(|folder| InputPath::on_disk(&folder.write("file.csv", file)))];
     if kind / KINDS % 2 == 1 {
+        let passes = Files::new(Digests::Compute);
         // Answer the questions to reach the code behind them. Only reading options are applied.
-        let error =
-            import(&Request { paper: &paper, options: limits(1), ..Request::new(&files, choices.clone(), &reading) })
-                .err();
+        let error = import(&Request {
+            paper: &paper,
+            options: limits(1),
+            ..Request::new(&files, choices.clone(), &reading, &passes)
+        })
+        .err();
         for question in error.iter().flat_map(ImportError::questions) {
             let answers: Vec<_> = question.answers.iter().filter(|answer| answer.is_complete()).collect();
             let answer = answers.get(kind / KINDS / 2 % answers.len().max(1));
@@ -124,10 +128,12 @@ fn run(bytes: &[u8]) {
             }
         }
     }
-    let request = |threads| Request {
+    // Each run has its own passes, so that neither reuses the rows of the other.
+    let passes = [1, 2].map(|_| Files::new(Digests::Compute));
+    let request = |threads: usize| Request {
         paper: &paper,
         options: limits(threads),
-        ..Request::new(&files, choices.clone(), &reading)
+        ..Request::new(&files, choices.clone(), &reading, &passes[threads - 1])
     };
     let describe = |error: ImportError| {
         assert!(!matches!(&error, ImportError::File(error) if error.kind() == ErrorKind::Internal), "{error}");
@@ -142,7 +148,7 @@ fn run(bytes: &[u8]) {
         for source in &loaded.sources {
             assert_eq!(source.rows_read, source.rows_counted + source.rows_set_aside);
         }
-        Ok::<_, String>((imported.toml, loaded.counts))
+        Ok::<_, String>((imported.draft.to_toml(), loaded.counts))
     });
     assert_eq!(one, two);
 }
