@@ -17,7 +17,7 @@ use crate::signing::signatures::{SignatureFiles, Signatures, Standing};
 use crate::state::State;
 use crate::tables::option_columns::OptionColumns;
 
-/// A lower-level result that is valid in isolation. [`Below::beside`] checks it against the other results.
+/// A lower-level result that is valid in isolation. [`LowerResult::beside`] checks it against the other results.
 #[derive(Clone, Debug)]
 pub struct LowerResult {
     /// The path of the result folder, as specified by the higher level.

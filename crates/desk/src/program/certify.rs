@@ -7,7 +7,7 @@ use std::process::Command;
 use saylau_i18n::message::{Message, msg};
 use saylau_i18n::tr;
 use saylau_i18n::wording::{self, Names};
-use saylau_ingest::count;
+use saylau_ingest::load;
 use saylau_job::{Election, Input, announced_commission};
 use saylau_record::certification::Certification;
 use saylau_record::signing::signatures::{SignatureFiles, Signatures};
@@ -21,7 +21,7 @@ use crate::folder::{self, FolderError};
 use crate::night::{Action, Error};
 use crate::pages::Fields;
 use crate::pages::close::{Blocker, ResultSummary};
-use crate::pages::decision::DecisionForm;
+use crate::pages::decision::{DecisionForm, Matter};
 use crate::words::Words;
 
 /// The first argument that makes this executable act as `saylau`.

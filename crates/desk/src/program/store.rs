@@ -296,7 +296,7 @@ impl Store {
 
     /// Returns the owner of a session and the time of its last use.
     pub(super) fn session(&self, digest: &str) -> Result<Option<(String, i64)>, StoreError> {
-        let row = |row: &rusqlite::SheetRow| Ok((row.get(0)?, row.get(1)?));
+        let row = |row: &rusqlite::Row| Ok((row.get(0)?, row.get(1)?));
         Ok(self.db.query_row("SELECT person, used FROM session WHERE cookie = ?1", [digest], row).optional()?)
     }
 

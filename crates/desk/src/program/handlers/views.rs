@@ -11,8 +11,8 @@ use super::{Context, HTML, Notice, TEXT, html, request_id, session, sheet, stati
 use crate::folder;
 use crate::night::{Action, Error, Figures, Person, SheetId, Station};
 use crate::pages::board::Board;
-use crate::pages::close::{Blocker, Close};
-use crate::pages::correct::Correct;
+use crate::pages::close::{Blocker, Close, Progress};
+use crate::pages::correct::{Correct, CorrectionState};
 use crate::pages::count::{Audience, CountPage};
 use crate::pages::log::Log;
 use crate::pages::setup::Setup;
