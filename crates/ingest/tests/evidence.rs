@@ -57,6 +57,7 @@ fn totals_that_can_be_read_in_one_way_are_counted() {
         "station,Ash,Elm\n1,60,23\n2,28.999999999999996,46\n",
         "candidate,votes,change\nAsh,89,+2.5\nElm,69,−2.5\n",
         "Ash,89\nElm,69\n",
+        ",station,Ash,Elm\n,1,2,3\n,101,41,23\n,102,48,46\n",
     ] {
         assert_eq!(votes(&import(text)), "Ash 89, Elm 69", "{text}");
     }
@@ -82,6 +83,7 @@ fn what_a_header_alone_would_dismiss_is_asked_about() {
         (&(ballots("ballot,choice", "#,@") + "13,Spoilt envelope\n"), "odd-name"),
         ("station,Unity,Change,Greens\n1,312,489,151\n2,287,441,138\n", "reading"),
         ("station,Ann Ash,Ed Elm,NV\n1,312,289,151\n2,287,241,138\n", "odd-name"),
+        ("station,Ash,Elm,Oak,invalid,teller\n1,2,3,4,5,JK\n101,41,23,7,1,JK\n102,48,46,9,0,MT\n", "reading"),
         ("candidate,party,votes\nAsh,River,412\nBlank,Hill,538\n", "odd-name"),
         ("candidate,votes,Notes\nAsh,538,dropped out\nElm,412,\n", "row-status"),
         ("candidate,Votes (thousands)\nAsh,538\nElm,412\n", "not-a-number"),

@@ -191,24 +191,35 @@ fn mark_notes(table: &mut Table, figures: &[usize]) {
     table.update_counted();
 }
 
-/// Skips a first row that only numbers the columns: 1, 2, 3…
+/// Skips a first row that only numbers the columns: 1, 2, 3… It is a question if a column was added to it.
 fn mark_numbering(table: &mut Table, asker: &mut Asker) {
-    let is_numbering = |column: usize| table.cell(0, column) == (column + 1).to_string();
-    if table.width() < 3
-        || table.counted.len() < 2
-        || table.counted.nth(0) != 0
-        || !(0..table.width()).all(is_numbering)
+    if table.counted.len() < 2 || table.counted.nth(0) != 0 {
+        return;
+    }
+    let filled: Vec<usize> = (0..table.width()).filter(|column| !table.cell(0, *column).is_empty()).collect();
+    let numbered =
+        filled.iter().fold(0, |last, column| last + usize::from(table.cell(0, *column) == (last + 1).to_string()));
+    let is_exact = numbered == filled.len();
+    let is_full = filled.iter().all(|column| !table.headers[*column].is_empty())
+        && filled.len() == table.headers[..table.width()].iter().filter(|header| !header.is_empty()).count();
+    if !((is_exact && numbered >= 3 && (is_full || numbered == table.width()))
+        || (numbered >= 5 && numbered + 1 >= filled.len()))
     {
         return;
     }
+    let first = filled.iter().copied().find(|column| table.cell(0, *column) == "1").unwrap_or(0);
     let has_text =
         (0..table.width()).any(|column| !is_numeric(table.cell(1, column)) && !is_nothing(table.cell(1, column)));
-    if has_text || table.cell(1, 0) == "1" || table.cell(1, 0).len() > 1 {
+    if is_exact && (has_text || table.cell(1, first) == "1" || table.cell(1, first).len() > 1) {
         table.kinds[0] = RowKind::Note;
         table.head.data.0 = table.rows.lines.at(1);
         table.update_counted();
     } else {
-        let answers = [Answer::new([table.skip_option(0, "1")], msg!("choice-column-numbers"))];
+        // The first column may number the rows too.
+        let is_unique =
+            |column: &usize| table.counted.iter().skip(1).all(|row| table.cell(row, *column) != table.cell(0, *column));
+        let column = filled.iter().copied().find(is_unique).unwrap_or(first);
+        let answers = [Answer::new([table.skip_option(column, table.cell(0, column))], msg!("choice-column-numbers"))];
         let text = msg!("ask-numbering-row");
         asker.doubt(
             Check::Reading,
