@@ -360,7 +360,13 @@ fn infer_only_choice(table: &mut Table) {
     // A flag is not a choice, unless its header says so.
     let repeats = |column: &usize| 2 * table.filled(*column).len() <= table.counted.len() && !has_marks(table, *column);
     let named = single(possible.iter().copied().filter(says_so));
-    let only = if figures.is_empty() { single(possible).filter(repeats) } else { None };
+    // A further sheet may list who attended, and a column may name the proxy of each voter.
+    let is_about_voter = |column: &usize| table.is_one_of_sheets || words::has(&table.headers[*column], "proxy");
+    let only = if figures.is_empty() {
+        single(possible).filter(|column| repeats(column) && !is_about_voter(column))
+    } else {
+        None
+    };
     if let Some(column) = named.or(only)
         && !table.has_where(Role::is_figure)
         && (figures.len() < 2 || table.identifies_ballots())

@@ -348,7 +348,7 @@ fn find_place(table: &mut Table, are_candidates_known: bool, asker: &mut Asker) 
         None if are_candidates_known && (table.counted.len() == 1 || table.has(Role::Round)) => {}
         None if table.columns(Role::Option).iter().all(|column| !table.is_inferred[*column])
             && are_candidates_known
-            && table.open_columns().is_empty() =>
+            && table.open_where(|column| !is_descriptive(table, *column)).is_empty() =>
         {
             table.are_rows_added = true;
         }

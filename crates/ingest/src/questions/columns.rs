@@ -236,7 +236,7 @@ fn about_text(
     if !is_flag || has_status {
         return None;
     }
-    let rarest = values.iter().min_by_key(|value| value.rows)?;
+    let rarest = values.iter().min_by_key(|value| (values.len() > 2 && !value.text.is_empty(), value.rows))?;
     if let Some(usual) = values.iter().max_by_key(|value| value.rows)
         && values.len() > 2
         && has_gaps(table, column)
