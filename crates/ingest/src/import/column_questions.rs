@@ -218,7 +218,11 @@ pub(crate) fn check_candidates(table: &Table, asker: &mut Asker) {
 pub(crate) fn check_groups(table: &Table, is_proven: bool, asker: &mut Asker) {
     let options = table.columns(Role::Option);
     // `ash_votes` and `elm_votes` only say what their figures are.
-    let is_votes = |part: &str| words::exact_role(part) == Some(Role::Votes) || words::is(part, "result");
+    let says_more =
+        |column: &usize| words::normalise(&table.headers[*column]).split(' ').any(|word| words::is(word, "doubtful"));
+    let are_names = !options.iter().any(says_more);
+    let is_votes =
+        |part: &str| are_names && (words::exact_role(part) == Some(Role::Votes) || words::is(part, "result"));
     let is_series = |part: &str| part.chars().count() < 2 || figure(part).is_some();
     let parts = |column: &usize| {
         let header = table.headers[*column].as_str();

@@ -103,7 +103,10 @@ pub(crate) fn fill(
                 ask_about_name(found, own.map_or(&["yes", "no"][..], |(_, own)| own), is_runoff, asker);
             }
         }
-        if request.choices.is_question() {
+        // All voters may abstain, but totals without either answer were misread.
+        if request.choices.is_question()
+            && (!names.is_empty() || contest.parts.iter().all(Part::contains_ballots) || found.len() > 1)
+        {
             add_missing_answer(&mut options);
         } else if names.is_empty() && options.is_empty() {
             asker.ask(

@@ -349,7 +349,8 @@ fn infer_only_choice(table: &mut Table) {
     }
     let figures = unknown_figures(table);
     if table.head.header.is_empty() && table.width() == 2 && figures == [1] && !table.has_numbers(0) {
-        if table.filled(0).len() == table.counted.len() && is_mostly_distinct(table, 1) {
+        let are_names = table.filled(0).iter().all(|value| value.text.split(' ').count() < 5);
+        if are_names && table.filled(0).len() == table.counted.len() && is_mostly_distinct(table, 1) {
             table.infer(0, Role::Choice);
         }
         return;

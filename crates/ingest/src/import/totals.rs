@@ -96,7 +96,7 @@ pub(crate) fn sort_rows(table: &mut Table, asker: &mut Asker) {
 /// Marks a label such as `Votes for each candidate:` as a note, if it has no figure.
 fn mark_headings(table: &mut Table, figures: &[usize]) {
     let Some(choice) = table.column(Role::Choice) else { return };
-    let is_heading = |cell: &str| cell.ends_with(':');
+    let is_heading = |cell: &str| cell.ends_with(':') && words::has(cell, "votes") && !words::has(cell, "invalid");
     if table.filled(choice).iter().any(|value| is_heading(&value.text)) {
         let has_figure = |row: usize| figures.iter().any(|column| !table.cell(row, *column).is_empty());
         if !table.counted.iter().any(|row| is_heading(table.cell(row, choice)) && has_figure(row)) {
@@ -364,6 +364,7 @@ fn exact_total(table: &Table, unknown: &[usize], [known, no_votes]: [&[usize]; 2
         let votes: Vec<usize> = unknown.iter().chain(known).copied().filter(|other| *other != column).collect();
         let is_sum = |(account, beside): &(Account, &[usize])| {
             !table.has(Role::Account(*account))
+                && table.filled(column).len() > 2
                 && own.iter().any(|figure| figure % 10 != 0)
                 && own == sums(table, &[&votes[..], beside].concat())
         };

@@ -28,9 +28,10 @@ pub(crate) fn is_serial(table: &Table, column: usize) -> bool {
             table.columns_where(|role| role.is_place() || matches!(role, Role::Choice | Role::Party | Role::Contest));
         table.has_labels() && 2 * table.joined(&keys).values.len() < table.counted.len()
     };
-    let rows = numbers.count();
+    let (first, rows) = (numbers.clone().next(), numbers.count());
+    let begins_row = column == 0 && (first <= Some(1) || (rows >= CONVINCING_ROWS && !table.has(Role::Station)));
     rows > 2
-        && (column == 0
+        && (begins_row
             || words::has_any(&table.headers[column], &["identifier", "no-ballot-number"])
             || (rows >= CONVINCING_ROWS && are_ballots()))
 }
@@ -44,6 +45,10 @@ pub(crate) fn is_mostly_distinct(table: &Table, column: usize) -> bool {
 /// Returns `true` if a column identifies its rows, and so holds no quantity.
 pub(crate) fn is_identifier(table: &Table, column: usize) -> bool {
     let header = &table.headers[column];
+    // A header that recurs may begin a second table beside the first.
+    if !header.is_empty() && table.headers[..column].contains(header) {
+        return false;
+    }
     if table.has_numbers(column) {
         let numbers = || table.counted.iter().filter_map(|row| figure(table.cell(row, column)));
         // `No` may begin the name of a list, so the numbers under it must ascend.

@@ -45,8 +45,11 @@ pub(crate) fn stated_rows(row: &TrimmedRow) -> Option<u64> {
     }
 }
 
-fn is_signature(row: &TrimmedRow) -> bool {
-    let is_set_apart = row.filled().count() == 1 || row.filled().any(|cell| cell.contains("___"));
+fn is_signature(table: &Table, row: &TrimmedRow) -> bool {
+    // Every voter may have a line to sign on.
+    let is_line =
+        |column: usize| row.cell(column).contains("___") && !table.mostly(column, |cell| cell.contains("___"));
+    let is_set_apart = row.filled().count() == 1 || (0..table.width()).any(is_line);
     is_set_apart && row.filled().next().is_some_and(|first| words::has(first, "signer"))
 }
 
@@ -66,7 +69,7 @@ pub(crate) fn find(table: &Table) -> Vec<TrimmedRow> {
             && table.columns(Role::Choice).iter().any(|column| !row.cell(*column).is_empty() && *column > 0)
     };
     let filled = rows.into_iter().skip(1).rev().filter(|row| row.filled().next().is_some());
-    filled.take_while(|row| stated_rows(row).is_some() || (is_signature(row) && !is_vote(row))).collect()
+    filled.take_while(|row| stated_rows(row).is_some() || (is_signature(table, row) && !is_vote(row))).collect()
 }
 
 /// Leaves the last rows of a file of ballots out of the count, if they are no ballots.
