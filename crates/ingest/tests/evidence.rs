@@ -117,3 +117,44 @@ fn first_answer_is_the_likeliest_and_says_what_it_counts() {
     let figures = import(&ballots("member,choice,Shoes", "m#,@,#7"));
     assert_eq!(votes(&figures.clone().answer(&question(&figures).answers[0])), "Ash 7, Elm 5");
 }
+
+#[test]
+fn totals_in_exponent_notation_are_not_ballots() {
+    question(&import(&ballots("station,candidate,votes", "S#,@,1.#1E+03")));
+}
+
+#[test]
+fn a_line_without_a_time_is_no_blank_ballot() {
+    let text = ballots("Timestamp,Who should chair?", "1999/01/10 10:#:00,@") + "```\n";
+    assert_eq!(question(&import(&text)).check.code(), "row-status");
+}
+
+#[test]
+fn resaved_totals_have_the_same_votes() {
+    let rows = "1,101,900,300,200,9\n2,102,800,251,180,13\n3,103,700,122,140,1";
+    for text in [
+        format!("No,Station,Registered,Ash,Elm,Invalid\n{rows}"),
+        format!("No,Station,Registered,Ash,Elm,Invalid\n-,,-,-,-,-\n1,2,3,4,5,6\n{rows}\n"),
+        format!(
+            "No,Station,Registered,Ash,Elm,Invalid,Remarks\n1,2,3,4,5,6,seen\n{},seen\n",
+            rows.replace('\n', ",seen\n")
+        ),
+        "Invalid,Elm,Ash,Registered,Station\n5,4,3,2,1\n9,200,300,900,101\n13,320,373,800,102\n".to_owned(),
+    ] {
+        assert_eq!(votes(&import(&text)), "Ash 673, Elm 520", "{text}");
+    }
+    let damaged = format!("No,Station,Registered,Ash,Elm,Invalid\nn/a,2,3,4,5,6\n{rows}\n");
+    assert_eq!(question(&import(&damaged)).check.code(), "reading");
+}
+
+#[test]
+fn a_decomposed_accent_names_the_same_station() {
+    let text = ballots("ballot,station,choice", "#,Caf\u{e9},@").replacen('\u{e9}', "e\u{301}", 1);
+    assert_eq!(import(&text).read().unwrap().loaded().counts[0].stations.len(), 1);
+}
+
+#[test]
+fn qualtrics_header_survives_a_line_of_spaces_and_an_added_column() {
+    let header = "ResponseId,Q1,Remarks\nResponse ID,Chair,seen\n  \nImportId,ImportId,seen";
+    assert_eq!(votes(&import(&ballots(header, "R_#,@,seen"))), "Ash 7, Elm 5");
+}

@@ -325,11 +325,6 @@ impl<'a> Sheet<'a> {
         self.content
     }
 
-    /// Skips a single-line row that the caller has parsed itself.
-    pub fn skip_past(&mut self, row: RowPlace) {
-        self.records.skip_past(row);
-    }
-
     /// Skips to an offset between two rows, up to which the caller has parsed the text.
     pub fn skip_to(&mut self, at: usize) {
         let read = self.content.len() - self.unread();

@@ -2,12 +2,13 @@
 
 use saylau_sources::alike::fold;
 use saylau_tally::election::Role as OptionRole;
+use unicode_normalization::{UnicodeNormalization, is_nfc};
 
 use super::words;
 
 /// Returns a key that is equal for names that differ only in case, punctuation and look-alike letters.
 pub(crate) fn key(name: &str) -> String {
-    let mut key = fold(name);
+    let mut key = if is_nfc(name) { fold(name) } else { return key(&name.nfc().collect::<String>()) };
     if key.is_empty() || name.contains(['%', '\\', '?']) {
         return name.to_owned();
     }

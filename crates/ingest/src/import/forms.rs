@@ -87,7 +87,8 @@ fn own_role(platform: Platform, header: &str) -> Option<Role> {
 
 /// If a platform wrote the table, parses its header accordingly and assigns roles to the platform's columns.
 pub(crate) fn prepare(table: &mut Table, request: &Request) -> Result<(), Error> {
-    let rows: Vec<TrimmedRow> = parse_rows(&table.head.text, table.head.opening.delimiter).take(3).collect();
+    let rows = parse_rows(&table.head.text, table.head.opening.delimiter).filter(|row| row.filled().next().is_some());
+    let rows: Vec<TrimmedRow> = rows.take(3).collect();
     let Some((platform, height)) = platform(&rows) else { return Ok(()) };
     let lines = rows[0].line..=rows[height - 1].line;
     if request.reading.header.as_ref().is_some_and(|stated| *stated != lines)
@@ -107,6 +108,8 @@ pub(crate) fn prepare(table: &mut Table, request: &Request) -> Result<(), Error>
         table.roles[column] = own_role(platform, upper);
         table.headers[column] = match platform {
             _ if table.roles[column].is_some() => upper.to_owned(),
+            // Somebody has added this column.
+            Platform::Qualtrics if height == 3 && !cell(2, column).contains("ImportId") => upper.to_owned(),
             Platform::Qualtrics => {
                 let question = upper.strip_suffix("_TEXT").map(|id| id.rsplit_once('_').unwrap_or((id, "")));
                 let text = lower.replace(" - Selected Choice", "");

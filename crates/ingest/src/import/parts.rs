@@ -411,14 +411,10 @@ fn check_empty_columns(part: &Part, asker: &mut Asker) {
     if part.constituency.is_none() || table.shape != Some(Shape::Wide) {
         return;
     }
-    // An empty column after the last candidate may be for remarks.
-    for column in table
-        .columns(Role::Option)
-        .into_iter()
-        .rev()
-        .skip(1)
-        .filter(|column| table.is_inferred[*column] && table.filled(*column).is_empty())
-    {
+    // An empty column after the last candidate may be for remarks, and a stated total shows that no vote is missing.
+    for column in table.columns(Role::Option).into_iter().rev().skip(1).filter(|column| {
+        table.is_inferred[*column] && !table.explained.contains(column) && table.filled(*column).is_empty()
+    }) {
         let answers = [
             Answer::advice(msg!("hint-add-figure")),
             table.answer(Role::None, &[column], msg!("choice-column-not-needed")),

@@ -159,7 +159,9 @@ fn by_headers(table: &mut Table, request: &Request, asker: &mut Asker) {
     let mut claims: BTreeMap<Role, Vec<(Match, usize)>> = BTreeMap::new();
     for (column, (role, how)) in matches.into_iter().filter_map(|(column, found)| Some((column, found?))) {
         // A candidate may be called Ward.
-        let is_among_figures = first_figure.is_some_and(|first| first < column) && table.has_numbers(column);
+        let is_among_figures = first_figure.is_some_and(|first| first < column)
+            && table.has_numbers(column)
+            && !table.headers[column].contains('№');
         let may_be_candidate = is_among_figures && how >= Match::Whole && !role.is_figure();
         if !may_be_candidate && (how < Match::Whole || !request.reading.is_strict) {
             claims.entry(role).or_default().push((how, column));

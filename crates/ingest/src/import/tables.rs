@@ -145,6 +145,9 @@ pub(crate) fn open(request: &Request) -> Result<Vec<Table>, ImportError> {
                 head => tables.push(Table::new(head?)?),
             }
         }
+        let remarks: Vec<bool> = tables.iter().map(|table| has_only_remarks(table, &tables)).collect();
+        let mut remarks = remarks.into_iter();
+        tables.retain(|_| remarks.next() == Some(false));
         let is_one_of_sheets = tables.len() > 1;
         for table in &mut tables {
             (table.is_runoff, table.is_one_of_sheets) = (is_runoff, is_one_of_sheets);
@@ -154,6 +157,22 @@ pub(crate) fn open(request: &Request) -> Result<Vec<Table>, ImportError> {
     let tables: Vec<Result<Vec<Table>, Error>> = paths(request)?.into_par_iter().map(open_file).collect();
     let tables: Vec<Table> = tables.into_iter().collect::<Result<Vec<_>, _>>()?.into_iter().flatten().collect();
     if tables.is_empty() { Err(msg!("filters-leave-nothing").into()) } else { Ok(tables) }
+}
+
+/// Returns `true` for a sheet such as `Read me`, if its lines mention no change and no name of the other sheets.
+fn has_only_remarks(table: &Table, all: &[Table]) -> bool {
+    let others = || all.iter().filter(|other| other.width() > 1);
+    let is_remark = |line: &str| {
+        let mut names =
+            others().flat_map(|other| &other.rows.columns[..other.width()]).flat_map(|cells| cells.values.iter());
+        line.split(' ').count() > 2
+            && !words::has_any(line, &["withdrawn", "correction", "uncounted"])
+            && !names.any(|name| name.len() > 2 && line.contains(name.as_str()))
+    };
+    table.width() == 1
+        && table.head.opening.sheet.as_ref().is_some_and(|sheet| words::has_any(sheet, &["notes", "read-me"]))
+        && others().next().is_some()
+        && table.rows.columns[0].values[1..].iter().all(|line| is_remark(line))
 }
 
 /// Gives each file its name in the election folder. It keeps its own folder if a column is taken from that, or if

@@ -7,6 +7,7 @@ use saylau_sources::opening::read_whole;
 use saylau_sources::records::normalise_line_ends;
 use saylau_sources::reshaped;
 use saylau_tally::count::Account;
+use std::collections::BTreeSet;
 
 use super::shape::unknown_figures;
 use super::{Answer, Role, column_questions};
@@ -191,26 +192,38 @@ fn mark_notes(table: &mut Table, figures: &[usize]) {
     table.update_counted();
 }
 
-/// Skips a first row that only numbers the columns: 1, 2, 3… It is a question if a column was added to it.
+/// Skips a first row that only numbers the columns: 1, 2, 3… It is a question if one of its cells differs.
 fn mark_numbering(table: &mut Table, asker: &mut Asker) {
     if table.counted.len() < 2 || table.counted.nth(0) != 0 {
         return;
     }
     let filled: Vec<usize> = (0..table.width()).filter(|column| !table.cell(0, *column).is_empty()).collect();
-    let numbered =
-        filled.iter().fold(0, |last, column| last + usize::from(table.cell(0, *column) == (last + 1).to_string()));
-    let is_exact = numbered == filled.len();
-    let is_full = filled.iter().all(|column| !table.headers[*column].is_empty())
-        && filled.len() == table.headers[..table.width()].iter().filter(|header| !header.is_empty()).count();
-    if !((is_exact && numbered >= 3 && (is_full || numbered == table.width()))
+    let number = |row: usize, column: usize| table.cell(row, column).parse::<usize>().ok();
+    let numbers: Vec<usize> = filled
+        .iter()
+        .filter_map(|column| number(0, *column))
+        .filter(|number| (1..=table.width()).contains(number))
+        .collect();
+    let numbered = BTreeSet::from_iter(&numbers).len();
+    // A remark in a column that is not read does not matter.
+    let is_remark = |column: &usize| {
+        table.roles[*column].is_none()
+            && !table.cell(0, *column).contains(char::is_numeric)
+            && !table.has_numbers(*column)
+    };
+    let all = 1..=filled.iter().filter(|column| !is_remark(column)).count();
+    let is_exact = all.clone().eq(numbers.iter().copied()) || (numbered >= 5 && all.rev().eq(numbers.iter().copied()));
+    let is_full = (0..table.width()).all(|column| table.headers[column].is_empty() != filled.contains(&column));
+    if !((is_exact && numbered >= 3 && numbered == filled.len() && (is_full || numbered == table.width()))
         || (numbered >= 5 && numbered + 1 >= filled.len()))
     {
         return;
     }
-    let first = filled.iter().copied().find(|column| table.cell(0, *column) == "1").unwrap_or(0);
-    let has_text =
-        (0..table.width()).any(|column| !is_numeric(table.cell(1, column)) && !is_nothing(table.cell(1, column)));
-    if is_exact && (has_text || table.cell(1, first) == "1" || table.cell(1, first).len() > 1) {
+    let first = filled.iter().copied().find(|column| number(0, *column) == Some(1)).unwrap_or(0);
+    let has_text = filled
+        .iter()
+        .any(|column| !is_remark(column) && !is_numeric(table.cell(1, *column)) && !is_nothing(table.cell(1, *column)));
+    if is_exact && (has_text || number(1, first) == Some(1) || table.cell(1, first).len() > 1) {
         table.kinds[0] = RowKind::Note;
         table.head.data.0 = table.rows.lines.at(1);
         table.update_counted();

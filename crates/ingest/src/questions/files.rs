@@ -314,17 +314,20 @@ fn check_last_line(table: &Table, asker: &mut Asker) {
     let (cell, values) = (&last.cells[column], table.values(column));
     let begins_another =
         values.iter().any(|value| value.text.len() > cell.len() && value.text.starts_with(cell.as_str()));
+    let last_row = table.rows.len().saturating_sub(1);
+    let above = || table.counted.iter().filter(|row| *row != last_row);
+    let digits = |row: usize| table.rows.cell(row, column).len();
     let is_short = || {
-        let (last_row, choices) = (table.rows.len() - 1, table.joined(&table.columns(Role::Choice)));
-        let above = || table.counted.iter().filter(|row| *row != last_row);
-        let digits = |row: usize| table.rows.cell(row, column).len();
+        let choices = table.joined(&table.columns(Role::Choice));
         let own: Vec<usize> = above().filter(|row| choices.code(*row) == choices.code(last_row)).map(digits).collect();
         above().map(digits).min().is_some_and(|fewest| fewest >= cell.len() + 2)
             || (own.len() > 1 && own.iter().all(|digits| *digits > cell.len()))
     };
     let is_total = table.kinds.last() == Some(&RowKind::Total) && !table.rows.lines.is_empty();
     let is_figure = table.shape != Some(Shape::Ballots) && table.roles[column].is_some_and(Role::is_figure);
-    if !is_total && (begins_another || (is_figure && is_short())) {
+    // Among figures as short, one begins another by chance.
+    let is_usual = is_figure && above().any(|row| digits(row) == cell.len());
+    if !is_total && ((begins_another && !is_usual) || (is_figure && is_short())) {
         let place = table.rows.lines.iter().next_back().map_or_else(|| head.name.clone(), |line| head.at(line));
         let text = msg!("ask-truncated-file", cell);
         let advice = Answer::advice(msg!("hint-get-complete-file"));

@@ -1,5 +1,6 @@
 //! Checks the non-vote cells of a table's rows.
 
+use crate::dictionary::cells::is_time;
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
@@ -66,7 +67,8 @@ pub(crate) fn check(table: &Table, context: &Context, asker: &mut Asker) {
 fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Asker) {
     let role = table.roles[column];
     let is_label = role.is_some_and(|role| role.is_place() || role == Role::Contest);
-    if !(is_label || matches!(role, None | Some(Role::Status))) {
+    let has_times = role == Some(Role::Time) && table.contains_ballots() && table.mostly(column, is_time);
+    if !(is_label || has_times || matches!(role, None | Some(Role::Status))) {
         return;
     }
     let values = table.values(column);
@@ -112,7 +114,11 @@ fn check_status(table: &Table, column: usize, context: &Context, asker: &mut Ask
                 || choice.is_none()
                 || table.counted.iter().any(|row| table.rows.cell(row, column) == cell && has_vote(row))
         };
-        (says_so || is_other_status) && !is_invalid(cell) && !asker.is_confirmed(&format!("value={cell}")) && matters()
+        let is_no_time = has_times && !(is_nothing(cell) || cell.contains(char::is_numeric) || words::is(cell, "null"));
+        (says_so || is_other_status || is_no_time)
+            && !is_invalid(cell)
+            && !asker.is_confirmed(&format!("value={cell}"))
+            && matters()
     };
     let mut doubtful: Vec<&Value> = values.iter().filter(is_doubtful).collect();
     if let Some(choice) = choice

@@ -61,9 +61,8 @@ pub(crate) fn is_identifier(table: &Table, column: usize) -> bool {
         return is_serial(table, column)
             || ((names_code(header) || is_numbered()) && table.counted.len() > 1 && is_mostly_distinct(table, column));
     }
-    let is_code = |cell: &str| {
-        cell.contains(char::is_numeric) && !cell.contains([' ', '@']) && !is_time(cell) && !cell.contains('%')
-    };
+    let is_code =
+        |cell: &str| cell.contains(char::is_numeric) && !cell.contains([' ', '@', '%', '+']) && !is_time(cell);
     table.counted.len() >= CONVINCING_ROWS && table.mostly(column, is_code) && is_mostly_distinct(table, column)
 }
 

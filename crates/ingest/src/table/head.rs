@@ -1,5 +1,6 @@
 //! Opens files and sheets, and finds their separator and header.
 
+use crate::dictionary::cells::is_nothing;
 use std::collections::BTreeMap;
 use std::io::Read;
 use std::ops::RangeInclusive;
@@ -199,7 +200,9 @@ impl Head {
     /// Returns the header of each column. Of several rows, it is the lowest filled cell, after the one above it if it
     /// would be ambiguous.
     pub(crate) fn headers(&self) -> Vec<String> {
-        let cell = |row: &TrimmedRow, column: usize| row.cells.get(column).filter(|cell| !cell.is_empty()).cloned();
+        let cell = |row: &TrimmedRow, column: usize| {
+            row.cells.get(column).filter(|cell| !(cell.is_empty() || self.is_unit(row, cell))).cloned()
+        };
         let lowest: Vec<String> = (0..self.width)
             .map(|column| self.header.iter().rev().find_map(|row| cell(row, column)).unwrap_or_default())
             .collect();
@@ -215,6 +218,11 @@ impl Head {
             }
         };
         lowest.iter().enumerate().map(header).collect()
+    }
+
+    /// Returns `true` if a cell below the first row of the header only says what the figures count.
+    fn is_unit(&self, row: &TrimmedRow, cell: &str) -> bool {
+        row.line > self.header[0].line && (is_nothing(cell) || words::is(cell, "people"))
     }
 
     /// Opens the whole text, without a byte order mark.

@@ -36,8 +36,6 @@ struct ColumnStats {
     position: usize,
     filled: u64,
     numbers: u64,
-    /// The kind of the column's cell in the last row observed.
-    seen: CellKind,
     /// The column's sum per contest and constituency, which is the number of votes it would add.
     votes: ByConstituency,
     /// Whether every figure so far equals the sum of its row's votes.
@@ -62,7 +60,7 @@ impl UnusedTracker {
             position,
             filled: 0,
             numbers: 0,
-            seen: (false, false),
+
             votes: BTreeMap::new(),
             is_sum: true,
             last: None,
@@ -83,21 +81,7 @@ impl UnusedTracker {
     #[inline]
     pub(crate) fn observe_kinds(&mut self, kind: impl Fn(usize) -> CellKind) {
         for column in &mut self.columns {
-            column.seen = kind(column.position);
-        }
-        self.observe_similar(&[]);
-    }
-
-    /// Returns the kinds of the last observed row's unused cells to the right of `column`, rightmost first.
-    pub(crate) fn kinds_after(&self, column: usize) -> Vec<CellKind> {
-        self.columns.iter().rev().take_while(|stats| stats.position > column).map(|stats| stats.seen).collect()
-    }
-
-    /// Counts a row like the last one observed, except for its trailing cells `end`, given rightmost first.
-    #[inline]
-    pub(crate) fn observe_similar(&mut self, end: &[CellKind]) {
-        for (index, column) in self.columns.iter_mut().rev().enumerate() {
-            let (filled, number) = *end.get(index).unwrap_or(&column.seen);
+            let (filled, number) = kind(column.position);
             column.filled += u64::from(filled);
             column.numbers += u64::from(number);
         }

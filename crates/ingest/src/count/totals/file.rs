@@ -70,7 +70,6 @@ impl<'a> FileReader<'a> {
         let (mut table, mut sheet) = TableReader::open(context, source_file, &bytes, reshaped.as_ref(), texts)?;
         if let Some(width) = sheet.width()
             && is_plain
-            && self.has_several_sources
             && self.table.is_none()
         {
             let rows = CodedRows::read(sheet.content(), opening.delimiter, width).ok();
@@ -130,7 +129,6 @@ impl<'a> FileReader<'a> {
             let mut rows = self.files.known_table(&location, opening).filter(|known| known.read_as == read_as);
             if let Some(width) = sheet.width()
                 && rows.is_none()
-                && self.has_several_sources
             {
                 rows = self.files.table(path, &location, opening, width, self.digests).ok();
             }

@@ -15,7 +15,7 @@ pub(crate) mod packed;
 mod papers;
 mod profiles;
 mod protocol;
-mod row_cache;
+
 pub(crate) mod rows;
 pub(crate) mod select;
 mod shape;

@@ -18,7 +18,6 @@ use super::code_cache::CodeCache;
 use super::columns::{ChoiceColumns, PlaceColumns, SummedColumns, TotalsColumns, columns, first_column};
 use super::interner::Interner;
 use super::packed::{Figure, PackedRows, PlaceKey};
-use super::row_cache::RowCache;
 use super::select::match_wildcard;
 use super::shape;
 use super::shared_table::SharedTable;
@@ -122,7 +121,7 @@ pub(crate) struct TableReader<'a> {
     reshaped: Option<&'a Reshaped>,
     pub texts: &'a mut Interner,
     pub unused: UnusedTracker,
-    row_cache: Option<RowCache>,
+
     pub reading: SourceRows,
     pub extract: Extract,
     /// The columns in which an empty cell has the value of the one above it.
@@ -144,8 +143,7 @@ impl<'a> TableReader<'a> {
         texts: &'a mut Interner,
     ) -> Result<(Self, Sheet<'a>), Error> {
         let sheet = shape::open(context, bytes, reshaped)?;
-        let mut table = Self::new(context, source_file, &sheet, None, texts)?;
-        table.row_cache.take_if(|_| reshaped.is_some());
+        let table = Self::new(context, source_file, &sheet, None, texts)?;
         let sheet = sheet.with_merged(table.merged.clone());
         Ok((Self { reshaped, ..table }, sheet))
     }
@@ -165,14 +163,9 @@ impl<'a> TableReader<'a> {
         }
         let merged = description.merged.iter().map(|name| first_column(sheet, name, context.file));
         let merged: Vec<usize> = merged.collect::<Result<_, _>>()?;
-        let is_plain = merged.is_empty()
-            && description.lines.is_none()
-            && source.rules.merged.is_empty()
-            && source.rules.skip.is_empty();
         let is_filtered = !columns.keep.is_empty() || !source.only.is_empty() || source.skips_other_contests;
         let (mapping, selected) = (Some(Arc::new(mapping)), is_filtered.then(Selected::default));
         Ok(Self {
-            row_cache: if is_plain { RowCache::new(&columns, source.opening.delimiter) } else { None },
             unused: UnusedTracker::new(sheet, &[columns.used().as_slice(), &merged, &columns.not_votes].concat()),
             reading: SourceRows { source_file, mapping, selected, ..SourceRows::default() },
             extract: Extract::default(),
@@ -209,15 +202,7 @@ impl<'a> TableReader<'a> {
                 continue;
             }
             match self.process_row(&mut row, in_file(location), place) {
-                RowOutcome::Counted(place) => {
-                    place_is_known = true;
-                    if let (Some(known), [figure]) = (&mut self.row_cache, &mut self.figures[..]) {
-                        known.read_cached_rows(sheet, location, figure, &mut self.unused, |location, figure| {
-                            self.extract.found.push(in_file(location), place, &[figure]);
-                            record_selection(&mut self.reading.selected, true, 1);
-                        });
-                    }
-                }
+                RowOutcome::Counted(_) => place_is_known = true,
                 RowOutcome::Rejected(rejection) => {
                     let mut cell = CellPlace::new(sheet, location, rejection.reason.column);
                     if reshaped.is_some() {
