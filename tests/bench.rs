@@ -27,7 +27,7 @@ fn first_line_reports_total_time() {
 
 #[test]
 fn scanner_stages_are_reported_with_total() {
-    let report = measured(&SMALL);
+    let report = measured(&[&SMALL[..], &["--stages"]].concat());
     assert_eq!([&report["ballots"], &report["stations"], &report["job"]["rows"]], [3000, 20, 3000]);
     assert_eq!(report["job"]["ends_with"], "certified");
     assert_eq!(names(&report["job"]["parts"]), ["import", "report", "write"]);
@@ -85,4 +85,16 @@ fn leftovers_of_killed_run_are_removed() {
     }
     measured(&[&line[..], &["--rounds=1"]].concat());
     assert_eq!(entries(), 1);
+}
+
+#[test]
+fn times_come_with_their_spread_and_the_machine() {
+    let report = measured(&[&SMALL[..3], &["--rounds=3"]].concat());
+    assert_eq!(report["stages"], json!([]));
+    assert_eq!(report["machine"]["system"], std::env::consts::OS);
+    for time in &["elapsed_nanoseconds", "processor_nanoseconds"][..=usize::from(cfg!(unix))] {
+        let times = ["least", "median", "most"].map(|key| report["job"][time][key].as_u64().unwrap());
+        assert!(times[0] > 0 && times.is_sorted(), "{time}: {times:?}");
+    }
+    assert_eq!(report["job"]["nanoseconds"], report["job"]["elapsed_nanoseconds"]["median"]);
 }

@@ -2,13 +2,13 @@
 
 mod import;
 mod job;
+mod machine;
 mod measure;
 pub(crate) mod sample;
 mod scanner;
 
 use std::fs::File;
 use std::io::{self, BufWriter, Write};
-use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 
 use jiff::civil::date;
@@ -20,6 +20,7 @@ use saylau_tally::Kind;
 use serde_json::json;
 
 use self::job::Job;
+use self::machine::Machine;
 use self::sample::Sample;
 use self::scanner::Stages;
 use crate::arguments::parse_with_unit;
@@ -50,7 +51,7 @@ pub(crate) struct Arguments {
     /// The number of runs
     #[arg(long, value_name = "N", default_value_t = 5, value_parser = clap::value_parser!(u64).range(1..))]
     rounds: u64,
-    /// Print JSON instead of text: the total time and the time per stage
+    /// Print JSON instead of text: the machine, the total time and the time per stage
     #[arg(long)]
     json: bool,
     #[command(flatten)]
@@ -61,6 +62,7 @@ pub(crate) struct Arguments {
 
 #[derive(clap::Args)]
 #[command(next_help_heading = "Generated file")]
+#[expect(clippy::struct_excessive_bools, reason = "each is an option")]
 struct SampleArgs {
     /// Number of ballots, such as 500, 10k or 12M
     #[arg(long, value_name = "N", default_value_t = 3_000_000, value_parser = parse_ballot_count)]
@@ -69,7 +71,7 @@ struct SampleArgs {
     #[arg(long, value_name = "N", default_value_t = 10_000, value_parser = clap::value_parser!(u64).range(1..=100_000))]
     stations: u64,
     /// Use this many constituencies instead of party lists
-    #[arg(long, value_name = "N", conflicts_with_all = ["narrow", "reference"], value_parser = clap::value_parser!(u64).range(1..=10_000))]
+    #[arg(long, value_name = "N", conflicts_with_all = ["narrow", "stages", "reference"], value_parser = clap::value_parser!(u64).range(1..=10_000))]
     constituencies: Option<u64>,
     /// Shuffle ballots instead of grouping by station
     #[arg(long)]
@@ -80,7 +82,10 @@ struct SampleArgs {
     /// Omit the number and contest columns
     #[arg(long)]
     narrow: bool,
-    /// Also count with the `csv` crate, on one thread
+    /// Also time the ballot scanner alone, with and without each check
+    #[arg(long)]
+    stages: bool,
+    /// Like --stages, and also count with the `csv` crate, on one thread
     #[arg(long)]
     reference: bool,
     /// Only write the generated file; overwrites only another generated file
@@ -125,15 +130,15 @@ pub(crate) fn run(arguments: &Arguments, threads: Option<u16>) -> Result<Exit, F
         sample_args.write(path).map_err(|error| io_error(&msg!("verb-write"), path, &error))?;
         return Ok(Exit::Success);
     }
-    let available = || std::thread::available_parallelism().map_or(1, NonZeroUsize::get);
-    let threads = threads.map_or_else(available, usize::from);
+    let machine = Machine::this();
+    let threads = threads.map_or(machine.cores, usize::from);
     let folder = temp_folder()?;
     let (file, sample) = (folder.join("ballots.csv"), sample_args.sample());
     let (mut job, mut stages) = if files.is_empty() {
         print_status("Generating ballots")?;
         sample_args.write(&file)?;
-        let stages =
-            sample_args.constituencies.is_none().then(|| Stages::new(sample, &file, threads, sample_args.reference));
+        let stages = (sample_args.stages || sample_args.reference)
+            .then(|| Stages::new(sample, &file, threads, sample_args.reference));
         (Job::new(vec![file], sample_args.with_defaults(election_args.clone()), threads), stages)
     } else {
         (Job::new(files.clone(), election_args.clone(), threads), None)
@@ -148,7 +153,13 @@ pub(crate) fn run(arguments: &Arguments, threads: Option<u16>) -> Result<Exit, F
         print_status(&if round == 0 { "Warming up".to_owned() } else { format!("Round {round} of {rounds}") })?;
         match job.run(round > 0) {
             // Too few generated ballots cannot be decided, but the scanner's timings are still valid.
-            Err(_) if stages.is_some() && !election_args.election(&[]).has_options() => break,
+            Err(_)
+                if files.is_empty()
+                    && sample_args.constituencies.is_none()
+                    && !election_args.election(&[]).has_options() =>
+            {
+                break;
+            }
             result => result?,
         }
     }
@@ -164,13 +175,14 @@ pub(crate) fn run(arguments: &Arguments, threads: Option<u16>) -> Result<Exit, F
             "shuffled": generated.map(|sample| sample.shuffled),
             "quoted_percent": generated.map(|sample| sample.quoted),
             "threads": threads,
+            "machine": machine,
             "job": job.json(),
             "stages": stages.as_ref().map_or_default(Stages::json),
         });
         print_json(&report)?;
         return Ok(Exit::Success);
     }
-    job.print(&mut out)?;
+    job.print(&machine, &mut out)?;
     stages.iter().try_for_each(|stages| stages.print(&mut out))?;
     if cfg!(debug_assertions) {
         writeln!(out, "\n{DEBUG_BUILD_NOTE}")?;

@@ -15,7 +15,8 @@ use saylau_tally::text::Language;
 use serde_json::{Value, json};
 
 use super::import::ImportStages;
-use super::measure::{Timings, format_quotient, format_seconds, saturating_u64};
+use super::machine::Machine;
+use super::measure::{Spread, Timings, format_quotient, format_seconds, saturating_u64};
 use crate::exit::Failure;
 use crate::options::election::ElectionArgs;
 
@@ -128,24 +129,20 @@ impl Job {
         ]
     }
 
-    /// Returns the total nanoseconds and the peak memory in bytes across all parts.
-    fn totals(&self, kind: JobOutput) -> (u128, Option<u64>) {
-        let parts = self.parts(kind);
-        (
-            parts.iter().map(|(.., timings)| timings.median()).sum(),
-            parts.iter().filter_map(|(.., timings)| timings.memory()).max(),
-        )
+    fn total(&self, kind: JobOutput) -> Timings {
+        Timings::total(self.parts(kind).iter().map(|(.., timings)| *timings))
     }
 
     pub(super) fn bytes(&self) -> u64 {
         self.completed.as_ref().map_or(0, |round| round.bytes)
     }
 
-    pub(super) fn print(&self, out: &mut impl Write) -> io::Result<()> {
+    pub(super) fn print(&self, machine: &Machine, out: &mut impl Write) -> io::Result<()> {
         let Some(round) = &self.completed else {
             return writeln!(out, "No election can be decided from these ballots.");
         };
-        let (total, memory) = self.totals(round.output);
+        let all = self.total(round.output);
+        let (total, memory) = (all.median(), all.memory());
         let goal = match round.output {
             JobOutput::Sums => "the sums",
             JobOutput::Provisional => "provisional result",
@@ -173,13 +170,23 @@ impl Job {
             "Only reading the {megabytes} MB takes {} seconds: no count can be faster.",
             format_seconds(read)
         )?;
+        writeln!(out, "\n{:<10}{:>8}{:>10}{:>10}", "seconds", "median", "least", "most")?;
+        for (name, spread) in all.spreads() {
+            if let Some(Spread { median, least, most }) = spread {
+                let [median, least, most] = [median, least, most].map(|time| format_seconds(time.into()));
+                writeln!(out, "{name:<10}{median:>8}{least:>10}{most:>10}")?;
+            }
+        }
+        writeln!(out, "Machine: {machine}.")?;
         self.stages.iter().try_for_each(|stages| stages.print(&self.import, &self.read, out))
     }
 
     pub(super) fn json(&self) -> Option<Value> {
         let round = self.completed.as_ref()?;
-        let (total, memory) = self.totals(round.output);
+        let all = self.total(round.output);
+        let (total, memory) = (all.median(), all.memory());
         let parts: Vec<Value> = self.parts(round.output).iter().map(|(name, _, timings)| timings.json(name)).collect();
+        let [(_, elapsed), (_, processor)] = all.spreads();
         Some(json!({
             "ends_with": match round.output {
                 JobOutput::Sums => "sums",
@@ -190,6 +197,8 @@ impl Job {
             "stations": round.stations,
             "constituencies": round.constituencies,
             "nanoseconds": saturating_u64(total),
+            "elapsed_nanoseconds": elapsed,
+            "processor_nanoseconds": processor,
             "memory_bytes": memory,
             "read_nanoseconds": saturating_u64(self.read.median()),
             "parts": parts,

@@ -3,12 +3,17 @@
 use std::fs;
 use std::time::{Duration, Instant};
 
+use serde::Serialize;
 use serde_json::{Value, json};
+
+use super::machine::system_bytes;
 
 /// The measurements of one operation over several rounds.
 #[derive(Default)]
 pub(super) struct Timings {
     times: Vec<Duration>,
+    /// The processor time of all threads in each round, if the system reports it.
+    processor: Vec<Duration>,
     /// The peak memory in bytes, if the system reports it.
     memory: Option<u64>,
 }
@@ -27,17 +32,33 @@ impl Timings {
 
     /// Like [`Self::measure`], but leaves the peak memory alone, so it can be nested in another measurement.
     pub(super) fn time<T, E>(&mut self, record: bool, work: impl FnOnce() -> Result<T, E>) -> Result<T, E> {
-        let start = Instant::now();
+        let (start, used) = (Instant::now(), processor_time());
         let output = work()?;
-        self.times.extend(record.then(|| start.elapsed()));
+        if record {
+            self.times.push(start.elapsed());
+            self.processor.extend(processor_time().zip(used).map(|(now, used)| now.saturating_sub(used)));
+        }
         Ok(output)
+    }
+
+    /// Returns the measurements of operations that ran one after another in each round.
+    pub(super) fn total<'t>(parts: impl Iterator<Item = &'t Self> + Clone) -> Self {
+        let sums = |times: fn(&Self) -> &[Duration]| {
+            let rounds = parts.clone().map(|part| times(part).len()).min().unwrap_or(0);
+            (0..rounds).map(|round| parts.clone().map(|part| times(part)[round]).sum()).collect()
+        };
+        let memory = parts.clone().filter_map(Self::memory).max();
+        Self { times: sums(|part| &part.times), processor: sums(|part| &part.processor), memory }
     }
 
     /// Returns the median time in nanoseconds.
     pub(super) fn median(&self) -> u128 {
-        let mut times = self.times.clone();
-        times.sort_unstable();
-        times.get(times.len() / 2).map_or(0, Duration::as_nanos)
+        Spread::new(&self.times).map_or(0, |spread| spread.median.into())
+    }
+
+    /// Returns the elapsed time and the processor time, each with its name.
+    pub(super) fn spreads(&self) -> [(&'static str, Option<Spread>); 2] {
+        [("elapsed", Spread::new(&self.times)), ("processor", Spread::new(&self.processor))]
     }
 
     pub(super) fn memory(&self) -> Option<u64> {
@@ -50,14 +71,38 @@ impl Timings {
     }
 }
 
+/// The nanoseconds that several rounds took.
+#[derive(Serialize)]
+pub(super) struct Spread {
+    pub median: u64,
+    pub least: u64,
+    pub most: u64,
+}
+
+impl Spread {
+    fn new(times: &[Duration]) -> Option<Self> {
+        let mut times: Vec<u64> = times.iter().map(|time| saturating_u64(time.as_nanos())).collect();
+        times.sort_unstable();
+        Some(Self { least: *times.first()?, most: *times.last()?, median: times[times.len() / 2] })
+    }
+}
+
+#[cfg(unix)]
+fn processor_time() -> Option<Duration> {
+    rustix::time::clock_gettime(rustix::time::ClockId::ProcessCPUTime).try_into().ok()
+}
+
+#[cfg(not(unix))]
+fn processor_time() -> Option<Duration> {
+    None
+}
+
 pub(super) fn saturating_u64(nanoseconds: u128) -> u64 {
     u64::try_from(nanoseconds).unwrap_or(u64::MAX)
 }
 
 fn peak_memory() -> Option<u64> {
-    let status = fs::read_to_string("/proc/self/status").ok()?;
-    let line = status.lines().find_map(|line| line.strip_prefix("VmHWM:"))?;
-    Some(line.trim().strip_suffix("kB")?.trim().parse::<u64>().ok()? * 1024)
+    system_bytes("/proc/self/status", "VmHWM")
 }
 
 pub(super) fn format_seconds(nanoseconds: u128) -> String {
