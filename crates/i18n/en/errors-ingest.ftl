@@ -553,3 +553,4 @@ lot-matches-no-tie = the lot “{ $name }” does not match any tie
 choice-one-is-runoff = one of them is the runoff
 ask-other-constituency = The election has only constituency { $known }, and these votes are of { $others }. Is that a separate vote?
 hint-certify-together = yes: certify all files together, as a new election
+too-many-rows-set-aside = more than { $most } rows cannot be counted; the first is on line { $line } ({ $code })

@@ -578,3 +578,4 @@ lot-matches-no-tie = жребий “{ $name }” не разрешает ни �
 choice-one-is-runoff = один из них — повторное голосование
 ask-other-constituency = В выборах есть только округ { $known }, а эти голоса относятся к { $others }. Это отдельное голосование?
 hint-certify-together = да: утвердите все файлы вместе, как новые выборы
+too-many-rows-set-aside = невозможно учесть более { $most } строк; первая из них — строка { $line } ({ $code })

@@ -4,9 +4,11 @@ use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, Mutex};
 
+use rayon::prelude::*;
 use saylau_i18n::message::{ToMessage, msg};
-use saylau_sources::ballots::groups::{Grouping, Groups, Picked, group};
+use saylau_sources::ballots::groups::{Group, Grouping, Groups, Picked, group};
 use saylau_sources::ballots::{self, Content, Input, SEEN, Settings};
+use saylau_sources::coded::CodedRows;
 use saylau_sources::error::{Error, ErrorKind, Location};
 use saylau_sources::folder::{Bytes, ReadFile};
 use saylau_sources::input::InputPath;
@@ -31,12 +33,22 @@ pub(crate) struct BallotFile {
 /// The groups whose rows are wanted, and the series in which the numbers of each are compared.
 type Selection = (Vec<bool>, Vec<Option<u32>>);
 
+/// The groups of one file, each with a row that represents it.
+pub(crate) struct GroupRows {
+    pub groups: Vec<Group>,
+    pub text: Vec<u8>,
+    /// The cells of `text`.
+    pub coded: Result<Arc<CodedRows>, std::io::ErrorKind>,
+}
+
 /// Ballot files together with their grouped rows.
 pub(crate) struct Grouped {
     /// The files, in the order of the input indices of `groups`.
     pub files: Vec<BallotFile>,
     /// The grouped rows of all files.
     pub groups: Groups,
+    /// The groups of each file.
+    pub rows: Vec<GroupRows>,
     unpacked: Vec<Option<Arc<Unpacked>>>,
     /// The rows that were last picked, and the arguments that picked them.
     picked: Mutex<Option<(Selection, Arc<[Picked]>)>>,
@@ -80,13 +92,14 @@ impl Grouped {
         let begin_copy = |file: &BallotFile| file.head.read_as.is_none().then(|| file.path.begin_copy())?;
         let copies: Vec<_> = files.iter().map(begin_copy).collect();
         let copy = |input: usize, offset, bytes: &[u8]| copies[input].iter().for_each(|copy| copy.write(offset, bytes));
-        Ok(Self {
-            groups: group(inputs, &settings, &progress, &copy).map_err(cannot_count)?,
-            files,
-            unpacked,
-            picked: Mutex::default(),
-            digests,
-        })
+        let groups = group(inputs, &settings, &progress, &copy).map_err(cannot_count)?;
+        let rows = |(input, BallotFile { grouping, .. }): (usize, &BallotFile)| {
+            let (groups, text) = groups.of(input);
+            let coded = CodedRows::read(&text[..], grouping.delimiter, grouping.width);
+            GroupRows { groups, text, coded: coded.map(Arc::new).map_err(|error| error.kind()) }
+        };
+        let rows = files.par_iter().enumerate().map(rows).collect();
+        Ok(Self { groups, rows, files, unpacked, picked: Mutex::default(), digests })
     }
 
     /// Returns the rows of the wanted groups and those with a repeated number. This may read the files again.

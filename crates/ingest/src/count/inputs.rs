@@ -144,7 +144,7 @@ impl Inputs {
         readings.sort_by_key(|reading| reading.source_file);
         let files =
             files.into_iter().collect::<Option<Vec<_>>>().ok_or_else(|| Error::internal("a file was not read"))?;
-        totals.build_protocols(scope, self, &files, &mut readings);
+        totals.build_protocols(scope, self, &files, &mut readings)?;
         self.reject_duplicate_files(scope, &files, &readings)?;
         reject_shared_stations(scope, self, &mut readings);
         Ok((files, readings))

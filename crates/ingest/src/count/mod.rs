@@ -6,6 +6,7 @@
 pub(crate) mod annulments;
 pub(crate) mod assemble;
 mod attachments;
+mod combination;
 pub(crate) mod corrections;
 pub(crate) mod decided;
 mod election;

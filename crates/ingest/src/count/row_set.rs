@@ -2,6 +2,8 @@
 
 use std::ops::Range;
 
+use saylau_sources::coded::Ints;
+
 /// An ordered set of row indices.
 #[derive(Clone, Default)]
 pub(crate) struct RowSet {
@@ -20,12 +22,6 @@ impl RowSet {
             union.push_range(start.max(union.ranges.last().map_or(0, |last| last.end))..end);
         }
         union
-    }
-
-    /// Adds a row after all others.
-    #[inline]
-    pub(crate) fn push(&mut self, row: usize) {
-        self.push_range(row..row + 1);
     }
 
     /// Adds rows after all others.
@@ -57,7 +53,7 @@ impl RowSet {
     ///
     /// Panics if the set has no such row.
     pub(crate) fn nth(&self, index: usize) -> usize {
-        self.iter().nth(index).expect("the index is less than the length")
+        self.ranges.iter().flat_map(Range::clone).nth(index).expect("the index is less than the length")
     }
 
     pub(crate) fn iter(&self) -> Iter<'_> {
@@ -93,13 +89,23 @@ impl<'s> IntoIterator for &'s RowSet {
     }
 }
 
-impl FromIterator<usize> for RowSet {
-    /// Collects rows in ascending order.
-    fn from_iter<I: IntoIterator<Item = usize>>(rows: I) -> Self {
+impl FromIterator<Range<usize>> for RowSet {
+    /// Collects ranges in ascending order.
+    fn from_iter<I: IntoIterator<Item = Range<usize>>>(ranges: I) -> Self {
         let mut set = Self::default();
-        rows.into_iter().for_each(|row| set.push(row));
+        ranges.into_iter().for_each(|rows| set.push_range(rows));
         set
     }
+}
+
+/// Splits `rows` into runs with one code each.
+#[inline]
+pub(crate) fn runs(codes: &Ints, mut rows: Range<usize>) -> impl Iterator<Item = (Range<usize>, usize)> {
+    std::iter::from_fn(move || {
+        let start = rows.clone().next()?;
+        rows.start = codes.run_end(rows.clone());
+        Some((start..rows.start, codes.index_at(start)))
+    })
 }
 
 #[cfg(test)]

@@ -3,6 +3,8 @@
 pub(crate) mod alike;
 pub(crate) mod alike_index;
 pub(crate) mod cells;
+mod index;
+mod keys;
 pub(crate) mod names;
 pub(crate) mod role;
 pub mod words;

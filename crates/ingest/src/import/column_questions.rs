@@ -1,5 +1,6 @@
 //! Asks which role a column has, where the importer cannot tell.
 
+use rustc_hash::FxHashMap;
 use saylau_i18n::message::msg;
 use saylau_tally::count::Account;
 
@@ -199,7 +200,7 @@ pub(crate) fn check_candidates(table: &Table, asker: &mut Asker) {
             {
                 ask_candidate()
             }
-            _ if table.headers[..column].contains(header) => {
+            _ if table.with_same_header(column).0 < column => {
                 (msg!("ask-duplicate-header", column = table.label(column)), None)
             }
             _ => continue,
@@ -248,8 +249,30 @@ pub(crate) fn check_groups(table: &Table, is_proven: bool, asker: &mut Asker) {
     let grouped: Vec<&str> = if headings.len() > 1 && headings.len() < options.len() {
         headings
     } else {
-        let pair = options.iter().find_map(|one| Some([one, options.iter().find(|other| are_grouped(one, other))?]));
-        pair.into_iter().flatten().map(|column| table.headers[*column].as_str()).collect()
+        // Only headers that have a part in common, or of which one begins the other, can be grouped.
+        let mut by_part: FxHashMap<&str, Vec<usize>> = FxHashMap::default();
+        let keys = |column: &usize| {
+            let shared = parts(column).map(|(first, rest)| {
+                [
+                    (!is_series(rest) && !is_votes(first)).then_some(first),
+                    (!is_proven && !is_votes(rest)).then_some(rest),
+                ]
+            });
+            shared.into_iter().flatten().flatten()
+        };
+        for column in &options {
+            let header = table.headers[*column].as_str();
+            let beginnings = header.match_indices([' ', '_']).map(|(at, _)| &header[..at]);
+            for part in beginnings.chain(parts(column).into_iter().flat_map(<[&str; 2]>::from)) {
+                by_part.entry(part).or_default().push(*column);
+            }
+        }
+        let other = |one: &usize| {
+            let lists = keys(one).chain([table.headers[*one].as_str()]).filter_map(|part| by_part.get(part));
+            lists.filter_map(|others| others.iter().find(|other| are_grouped(one, other))).min().copied()
+        };
+        let pair = options.iter().find_map(|one| Some([*one, other(one)?]));
+        pair.into_iter().flatten().map(|column| table.headers[column].as_str()).collect()
     };
     if !grouped.is_empty() {
         let answers = [all_candidates(table, &options), Answer::advice(msg!("hint-save-one-contest"))];
@@ -342,20 +365,22 @@ fn check_neighbours(table: &Table, options: &[usize], votes: &[Vec<u128>], asker
     let total = |figures: &[u128]| figures.iter().sum::<u128>();
     for column in first.saturating_sub(1)..table.width().min(last + 2) {
         let header = &table.headers[column];
-        if !table.has_numbers(column) || options.contains(&column) || asker.is_confirmed_name(header) {
+        if !table.has_numbers(column) || table.roles[column] == Some(Role::Option) || asker.is_confirmed_name(header) {
             continue;
         }
         let own = figures(table, column);
         let may_be_candidate = match table.roles[column] {
             None => {
-                let is_margin = (0..own.len()).all(|row| {
-                    let mut votes: Vec<u128> = votes.iter().map(|figures| figures[row]).collect();
-                    votes.sort_unstable();
-                    matches!(votes[..], [.., second, most] if most - second == own[row])
-                });
+                let is_margin = || {
+                    (0..own.len()).all(|row| {
+                        let mut votes: Vec<u128> = votes.iter().map(|figures| figures[row]).collect();
+                        votes.sort_unstable();
+                        matches!(votes[..], [.., second, most] if most - second == own[row])
+                    })
+                };
                 words::is(header, "descriptive-figure")
                     && !words::has(header, "not-a-name")
-                    && !is_margin
+                    && !is_margin()
                     && !is_signed(table, column)
                     && table
                         .filled(column)

@@ -81,7 +81,8 @@ impl Part<'_> {
 
     /// Returns `true` if some row has a cell in a column.
     pub(crate) fn is_filled(&self, column: usize) -> bool {
-        self.rows.iter().any(|row| !self.table.cell(row, column).is_empty())
+        let cells = &self.table.rows.columns[column];
+        cells.runs(&self.rows).any(|(_, code)| !cells.values[code].is_empty())
     }
 
     /// Returns the file and line where a label first occurs.
@@ -217,8 +218,9 @@ fn split<'t>(table: &'t Table, vote: &'t Vote, paper: &Paper, asker: &mut Asker)
     let (keys, titles) = (table.joined(&columns), table.joined(&contest));
     let mut parts: Vec<Part> = Vec::new();
     let (mut part_of, mut known) = (vec![None; keys.values.len()], FxHashMap::default());
-    for row in &table.counted {
-        let index = *part_of[keys.code(row)].get_or_insert_with(|| {
+    for (rows, code) in keys.runs(&table.counted) {
+        let row = rows.start;
+        let index = *part_of[code].get_or_insert_with(|| {
             let is_second = round.map(|column| table.cell(row, column)).is_some_and(|cell| {
                 is_runoff(paper.respelt(cell)).unwrap_or_else(|| {
                     let answers = [
@@ -263,7 +265,7 @@ fn split<'t>(table: &'t Table, vote: &'t Vote, paper: &Paper, asker: &mut Asker)
             }
             index
         });
-        parts[index].rows.push(row);
+        parts[index].rows.push_range(rows);
     }
     add_labels(&mut parts, constituency, paper);
     parts
@@ -281,10 +283,11 @@ fn add_labels(parts: &mut [Part], constituency: Option<usize>, paper: &Paper) {
             votes[*label] = Some(0);
         }
         vote.for_each_entry(&part.rows, |_, label, figure| {
-            if votes[label].is_none() {
+            let sum = votes[label].get_or_insert_with(|| {
                 found.push(label);
-            }
-            votes[label] = Some(votes[label].unwrap_or(0).saturating_add(figure.unwrap_or(0)));
+                0
+            });
+            *sum = sum.saturating_add(figure.unwrap_or(0));
         });
         for label in found {
             let meaning = meanings[label].get_or_insert_with(|| {

@@ -178,10 +178,11 @@ fn names_by_constituency<'c>(contest: &'c Contest) -> Vec<(String, Vec<Found<'c>
     for part in &contest.parts {
         let column = part.table.joined(part.constituency.as_slice());
         let (mut place_of, mut seen) = (vec![None; column.values.len()], FxHashMap::<(usize, usize), bool>::default());
-        let mut order = Vec::new();
-        for row in &part.rows {
-            let place = *place_of[column.code(row)].get_or_insert_with(|| {
-                let name = constituency_of(contest, part, row);
+        // The place in which each label last had votes.
+        let (mut order, mut voted_in) = (Vec::new(), vec![usize::MAX; part.vote.labels.len()]);
+        for (rows, code) in column.runs(&part.rows) {
+            let place = *place_of[code].get_or_insert_with(|| {
+                let name = constituency_of(contest, part, rows.start);
                 let place = *places.entry(name).or_insert(all.len());
                 all.extend((place == all.len()).then(|| (name.to_owned(), Vec::new())));
                 place
@@ -189,12 +190,22 @@ fn names_by_constituency<'c>(contest: &'c Contest) -> Vec<(String, Vec<Found<'c>
             // The header of a single constituency names its candidates, even above empty cells.
             let headed =
                 if part.constituency.is_none() && order.is_empty() { part.vote.question.candidates.len() } else { 0 };
-            (0..headed).map(|label| (label, None)).chain(part.vote.entries(row)).for_each(|(label, figure)| {
-                *seen.entry((place, label)).or_insert_with(|| {
-                    order.push((place, label));
-                    false
-                }) |= figure.is_some_and(|figure| figure > 0);
-            });
+            let mut add = |label: usize, figure: Option<u64>| {
+                if voted_in[label] != place {
+                    let has_votes = seen.entry((place, label)).or_insert_with(|| {
+                        order.push((place, label));
+                        false
+                    });
+                    *has_votes |= figure > Some(0);
+                    voted_in[label] = if *has_votes { place } else { usize::MAX };
+                }
+            };
+            (0..headed).for_each(|label| add(label, None));
+            part.vote.for_each_entry(rows, |_, label, figure| add(label, figure));
+            // Further rows of the only place cannot add anything.
+            if part.constituency.is_none() && part.labels.keys().all(|label| voted_in[*label] == place) {
+                break;
+            }
         }
         for (place, label) in order {
             let Some(name) = part.name(label).filter(|name| !name.is_empty()) else { continue };

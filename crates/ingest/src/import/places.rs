@@ -1,6 +1,7 @@
 //! Finds the constituencies and the stations of a contest.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 use rustc_hash::{FxHashMap, FxHashSet};
 use saylau_i18n::message::msg;
@@ -16,6 +17,9 @@ use crate::questions::{Asker, Check, listed};
 use crate::table::Table;
 use crate::table::rows::Column;
 
+/// How many adjacent rows are sampled at a time.
+const SAMPLED_ROWS: usize = 64;
+
 /// A function that finds the column with a given role, such as the region, in each table.
 type Finder<'f> = &'f dyn Fn(&Table) -> Option<usize>;
 
@@ -26,7 +30,7 @@ type Unit<'f> = &'f dyn Fn(&Part) -> Vec<usize>;
 
 /// Returns the code of each place with each label that has votes there, sorted.
 fn labels_by_place(part: &Part, places: &Column) -> Vec<(usize, usize)> {
-    let mut codes = part.rows.iter().map(|row| places.code(row));
+    let mut codes = places.runs(&part.rows).map(|(_, code)| code);
     if let Some(only) = codes.next().filter(|first| codes.all(|code| code == *first)) {
         return part.labels.iter().filter(|(_, (_, votes))| *votes > 0).map(|(label, _)| (only, *label)).collect();
     }
@@ -73,6 +77,32 @@ fn names_by_place<'p>(parts: &'p [Part], place_of: Unit) -> BTreeMap<String, BTr
     }
     all.retain(|_, names| !names.is_empty());
     all
+}
+
+/// Like [`names_by_place`], for a few hundred rows from all over each part. Further rows can only add names to a place.
+fn sampled_names<'p>(parts: &'p [Part], place_of: Unit) -> BTreeMap<String, BTreeSet<&'p str>> {
+    let mut all: BTreeMap<String, BTreeSet<&str>> = BTreeMap::new();
+    for part in parts.iter().filter(|part| part.rows.len() > 16 * SAMPLED_ROWS) {
+        let (columns, contenders) = (place_of(part), FxHashSet::from_iter(part.contenders()));
+        let mut rows = part.rows.ranges().iter().flat_map(Range::clone);
+        while let Some(first) = rows.nth(part.rows.len() / 8 - SAMPLED_ROWS) {
+            for row in std::iter::once(first).chain(rows.by_ref().take(SAMPLED_ROWS - 1)) {
+                let cells = columns.iter().map(|column| part.table.cell(row, *column)).filter(|cell| !cell.is_empty());
+                let voted = part.vote.entries(row).filter(|(_, figure)| *figure > Some(0));
+                let names = voted.filter_map(|(label, _)| part.name(label)).filter(|name| contenders.contains(name));
+                all.entry(cells.collect::<Vec<_>>().join("/")).or_default().extend(names);
+            }
+        }
+    }
+    all.retain(|_, names| !names.is_empty());
+    all
+}
+
+/// Returns `true` if a few rows already show that the places connect all names, and that most names are in several.
+fn are_names_shared(parts: &[Part], place_of: Unit) -> bool {
+    let places = sampled_names(parts, place_of);
+    let all = || parts.iter().flat_map(Part::contenders).collect::<BTreeSet<_>>();
+    are_names_local(&places) == Some(false) && separate_groups(&places) == [all()]
 }
 
 /// Returns whether most names occur in only one place, or `None` unless there are several places.
@@ -175,6 +205,12 @@ pub(crate) fn find_constituencies(
     }
     let file = |part: &Part| if contest.parts.len() > 1 { vec![part.table.width()] } else { Vec::new() };
     let all_places = |part: &Part| [part.table.columns_where(Role::is_place), file(part)].concat();
+    let is_shared = |find: &BoxedFinder| {
+        are_names_shared(&contest.parts, &|part| find(part.table).into_iter().collect()) || by(find).len() < 2
+    };
+    if are_names_shared(&contest.parts, &all_places) && (!may_split || finders.iter().all(is_shared)) {
+        return;
+    }
     let places = names_by_place(&contest.parts, &all_places);
     let groups = separate_groups(&places);
     // A few ballots may all be for one candidate.
@@ -271,8 +307,13 @@ fn follow(contest: &mut Contest, first: &Contest, named: Finder) {
 /// Returns the cells of a column in the rows of a part, each with its first row.
 pub(crate) fn distinct<'p>(part: &'p Part, column: &'p Column) -> Vec<(&'p str, usize)> {
     let mut is_seen = vec![false; column.values.len()];
-    let first = part.rows.iter().filter(|row| !std::mem::replace(&mut is_seen[column.code(*row)], true));
-    first.map(|row| (column.cell(row), row)).collect()
+    let mut first = Vec::new();
+    column.runs(&part.rows).for_each(|(rows, code)| {
+        if !std::mem::replace(&mut is_seen[code], true) {
+            first.push((column.values[code].as_str(), rows.start));
+        }
+    });
+    first
 }
 
 /// Finds the columns that name a station: its own, and those of the areas that it repeats in.
@@ -320,18 +361,23 @@ fn is_in_two_areas(parts: &[Part], area: impl Fn(&Part) -> Option<usize>) -> boo
     let located: Vec<_> =
         parts.iter().filter_map(|part| Some((part, area(part)?, part.table.joined(&part.station)))).collect();
     let (mut keys, mut areas) = (FxHashMap::<String, usize>::default(), FxHashMap::<&str, usize>::default());
+    // For the columns of each table: the last code of an area that each station had, plus one.
+    let mut known = FxHashMap::default();
     located.iter().any(|(part, column, stations)| {
         let (cells, mut key_of) = (&part.table.rows.columns[*column], FxHashMap::default());
-        // The last code of an area that each station had, plus one.
-        let mut last = vec![0; stations.values.len()];
-        part.rows.iter().any(|row| {
-            let code = cells.code(row);
-            if std::mem::replace(&mut last[stations.code(row)], code + 1) == code + 1 {
-                return false;
-            }
-            let next = keys.len();
-            let own = *key_of.entry(code).or_insert_with(|| *keys.entry(key(cells.cell(row))).or_insert(next));
-            *areas.entry(stations.cell(row)).or_insert(own) != own
+        let last = known
+            .entry((std::ptr::from_ref(part.table), *column, &part.station))
+            .or_insert_with(|| vec![0; stations.values.len()]);
+        cells.runs(&part.rows).any(|(rows, code)| {
+            stations.runs_in(rows).any(|(rows, station)| {
+                if std::mem::replace(&mut last[station], code + 1) == code + 1 {
+                    return false;
+                }
+                let next = keys.len();
+                let own =
+                    *key_of.entry(code).or_insert_with(|| *keys.entry(key(cells.cell(rows.start))).or_insert(next));
+                *areas.entry(&stations.values[station]).or_insert(own) != own
+            })
         })
     })
 }

@@ -1,12 +1,14 @@
 //! Profiles describe the files of particular publishers. The built-in ones are recognised by their columns.
 
 use std::collections::BTreeSet;
+use std::io::Read;
 
 use saylau_i18n::message::{Message, msg};
 use saylau_manifest::ElectionFile;
 use saylau_manifest::manifest::{AsFound, SourceFormat, unspanned};
 use saylau_sources::error::Error;
 use saylau_sources::input::InputPath;
+use saylau_sources::opening::OpenSettings;
 use saylau_tally::Kind;
 use saylau_tally::election::Role as OptionRole;
 use saylau_tally::finding::{Code, Finding, Severity};
@@ -21,19 +23,19 @@ use crate::dictionary::words;
 use crate::questions::Check;
 use crate::table::paths;
 
-macro_rules! shipped {
-    ($($name:literal)*) => { &[$(($name, include_str!(concat!("../../profiles/", $name, ".toml")))),*] };
+/// A built-in profile.
+struct Shipped {
+    name: &'static str,
+    text: &'static str,
+    /// A text that it can read has one of these words near its start.
+    clues: &'static [&'static str],
 }
 
-/// The built-in profiles, as pairs of name and TOML text.
-const SHIPPED: &[(&str, &str)] = shipped! {
-    "australia-house" "brazil-tse" "canada-polls" "czechia-deputies" "czechia-deputies-turnout" "denmark-folketing"
-    "france-deputies" "france-president" "france-president-summary" "georgia-president" "germany-bundestag"
-    "germany-bundestag-flat" "india-form-20" "israel-knesset" "kazakhstan-protocols" "korea-president"
-    "mecklenburg-landtag" "mexico-president-2024" "mexico-state-governor" "netherlands-eml" "openelections"
-    "poland-president" "saarland-landtag" "schleswig-landtag" "slovenia-referendum" "switzerland-st-gallen"
-    "taiwan-lists" "uk-commons"
-};
+/// The files in the folder `profiles`, as the build script lists them.
+static SHIPPED: &[Shipped] = &include!(concat!(env!("OUT_DIR"), "/profiles.rs"));
+
+/// How many bytes at the start of a text are searched for the clues.
+const CLUE_BYTES: u64 = 1 << 16;
 
 /// The profiles that are never recognised. The first has only documented headers, so the importer reads and checks its
 /// files itself. The columns of the second do not show whether an election is a primary.
@@ -54,7 +56,7 @@ impl Profile {
 
     /// Returns every built-in profile.
     pub fn shipped() -> impl Iterator<Item = Self> {
-        SHIPPED.iter().map(|(name, text)| Self::new(*name, *text))
+        SHIPPED.iter().map(|profile| Self::new(profile.name, profile.text))
     }
 
     /// Returns the profile's name.
@@ -112,7 +114,24 @@ pub(super) fn describe(request: &Request) -> Result<Option<Recognised>, ImportEr
 /// Returns the built-in profile that fits the files, with its count. It fits if the files have every column that it
 /// names, and nothing in their count contradicts it.
 fn recognise(files: &[(InputPath, String)], request: &Request) -> Result<Option<(Profile, Loaded)>, Question> {
-    let mut left: Vec<_> = SHIPPED.iter().copied().filter(|(name, _)| !ONLY_BY_NAME.contains(name)).collect();
+    let start = files.first().and_then(|(path, name)| start_of_text(path, name));
+    let may_fit = |profile: &&Shipped| {
+        let has_clue = |start: &String| profile.clues.iter().any(|clue| start.contains(clue));
+        !ONLY_BY_NAME.contains(&profile.name) && start.as_ref().is_none_or(has_clue)
+    };
+
+    /// Returns the start of a file, if it is an ordinary text in UTF-8.
+    fn start_of_text(path: &InputPath, name: &str) -> Option<String> {
+        if !path.is_file() {
+            return None;
+        }
+        let (opened, mut start) =
+            (path.stream(name, &OpenSettings::default()).ok().filter(|own| own.read_as.is_none())?, Vec::new());
+        opened.text.take(CLUE_BYTES).read_to_end(&mut start).ok()?;
+        start.truncate(memchr::memrchr(b'\n', &start).unwrap_or(start.len()));
+        String::from_utf8(start).ok()
+    }
+    let mut left: Vec<_> = SHIPPED.iter().filter(may_fit).map(|profile| (profile.name, profile.text)).collect();
     for (path, _) in files {
         if left.is_empty() || !path.is_file() {
             return Ok(None);

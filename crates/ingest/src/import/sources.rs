@@ -72,7 +72,8 @@ fn column_name(table: &Table, column: usize) -> ColumnName {
         && header.chars().count() <= 40
         && *header == id(header).trim_end_matches(" (option)")
         && !header.contains(['*', '\u{fffd}'])
-        && table.head.header[0].cells.iter().filter(|other| *other == header).count() == 1;
+        && table.head.header[0].cell(column) == header
+        && table.with_same_header(column) == (column, column);
     if is_plain && table.not_ballots.is_empty() {
         ColumnName::Header(header.clone())
     } else {

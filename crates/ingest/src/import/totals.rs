@@ -1,5 +1,7 @@
 //! Reads a table of totals: which rows are totals and notes, and which columns are the candidates.
 
+use std::collections::BTreeSet;
+
 use saylau_i18n::message::msg;
 use saylau_sources::error::Error;
 use saylau_sources::folder::Bytes;
@@ -7,7 +9,6 @@ use saylau_sources::opening::read_whole;
 use saylau_sources::records::normalise_line_ends;
 use saylau_sources::reshaped;
 use saylau_tally::count::Account;
-use std::collections::BTreeSet;
 
 use super::shape::unknown_figures;
 use super::{Answer, Role, column_questions};

@@ -8,7 +8,6 @@ use saylau_tally::election::Role as OptionRole;
 
 use super::paper::Paper;
 use super::{Request, Role, forms, grids};
-use crate::count::row_set::RowSet;
 use crate::dictionary::cells::{figure, is_nothing, mark};
 use crate::dictionary::words;
 use crate::table::rows::Column;
@@ -116,7 +115,11 @@ impl Vote {
 
     /// Calls `visit` with each row of `rows`, and each of its [entries](Self::entries).
     #[inline]
-    pub(crate) fn for_each_entry(&self, rows: &RowSet, mut visit: impl FnMut(usize, usize, Option<u64>)) {
+    pub(crate) fn for_each_entry(
+        &self,
+        rows: impl IntoIterator<Item = usize>,
+        mut visit: impl FnMut(usize, usize, Option<u64>),
+    ) {
         for row in rows {
             let factor = self.factors.at(row);
             for (column, by_code) in &self.cells {

@@ -43,9 +43,10 @@ pub(super) fn check(loaded: &Loaded, format: &ElectionFormat, tables: &[Table], 
         }
         for paper in &contest.constituencies {
             let stations = stations_in(count, &paper.id);
-            let votes = (0..paper.options.len())
-                .map(|option| stations.iter().map(|station| u128::from(station.count.votes[option])).sum())
-                .collect();
+            let mut votes = vec![0; paper.options.len()];
+            for station in stations {
+                votes.iter_mut().zip(&station.count.votes).for_each(|(sum, own)| *sum += u128::from(*own));
+            }
             let names =
                 Names { paper, stations, votes, are_totals: !has_ballots, are_lists: contest.is_of_lists(), tables };
             let is_open = |option: &usize| {

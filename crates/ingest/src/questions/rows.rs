@@ -1,6 +1,5 @@
 //! Checks the non-vote cells of a table's rows.
 
-use crate::dictionary::cells::is_time;
 use std::collections::{BTreeMap, BTreeSet};
 
 use jiff::civil::Date;
@@ -13,7 +12,7 @@ use super::asker::{Confirm, skip_rows, with_option};
 use super::columns::ignore;
 use super::question::{Answer, Argument};
 use super::{Asker, Check, files, listed, sums};
-use crate::dictionary::cells::{day_part, days, is_nothing};
+use crate::dictionary::cells::{day_part, days, is_nothing, is_time};
 use crate::dictionary::role::Role;
 use crate::dictionary::words;
 use crate::table::filter::RowFilter;

@@ -71,7 +71,7 @@ fn check_extended_names(table: &Table, column: usize, asker: &mut Asker) {
 /// Asks about an unnumbered place that sums its neighbours, and about places that sum all those above them.
 fn check_neighbours(table: &Table, column: usize, votes: &[usize], asker: &mut Asker) {
     let is_unnumbered = |name: &str| !name.contains(char::is_numeric);
-    if table.counted.len() < 4 || !table.rows.columns[column].values[1..].iter().any(|name| is_unnumbered(name)) {
+    if table.counted.len() < 4 || !table.filled(column).iter().any(|name| is_unnumbered(&name.text)) {
         return;
     }
     let sums = place_sums(table, &table.rows.columns[column], votes);

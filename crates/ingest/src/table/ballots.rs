@@ -7,6 +7,7 @@ use saylau_sources::coded::Ints;
 use saylau_sources::error::Error;
 use saylau_sources::folder::Bytes;
 use saylau_sources::form::{self, Weight};
+use saylau_sources::opening::explain;
 use saylau_sources::records::Record;
 use saylau_sources::row_rules::CellMatcher;
 
@@ -14,7 +15,7 @@ use super::head::clean;
 use super::rows::Rows;
 use super::{RowKind, Table, Value};
 use crate::count::files::Files;
-use crate::count::grouped::BallotFile;
+use crate::count::grouped::{BallotFile, GroupRows};
 use crate::count::options::Options;
 use crate::dictionary::cells::{day_part, mark};
 use crate::dictionary::role::Role;
@@ -35,9 +36,9 @@ pub(crate) fn read(tables: &mut [Table], files: &Files, options: &Options) -> Re
     let grouped = files.group(tables.iter().map(|table| ballot_file(table)).collect(), options, files.digests)?;
     let patterns: BTreeSet<_> = (0..tables.len()).flat_map(|input| &grouped.groups.summary(input).patterns).collect();
     for (input, table) in tables.iter_mut().enumerate() {
-        let (groups, text) = grouped.groups.of(input);
+        let GroupRows { groups, coded, .. } = &grouped.rows[input];
         let summary = grouped.groups.summary(input);
-        let coded = table.parse(&text[..])?;
+        let coded = coded.as_ref().map_err(|kind| explain(&table.head.name, (*kind).into()))?;
         // A group whose cells are all omitted is an empty line, not a row.
         let mut index = 0;
         let group_of = |row: usize| {
@@ -49,7 +50,7 @@ pub(crate) fn read(tables: &mut [Table], files: &Files, options: &Options) -> Re
         let grouping = &grouped.files[input].grouping;
         let apart: Vec<usize> = grouping.left_out.iter().copied().chain(grouping.number).collect();
         table.dropped.clear();
-        table.set_rows(Rows { counts: counts.into_iter().collect(), lines: Ints::default(), ..Rows::new(&coded, 0) });
+        table.set_rows(Rows { counts: counts.into_iter().collect(), lines: Ints::default(), ..Rows::new(coded, 0) });
         table.lowest = lowest;
         table.apply_filters();
         mark_notes(table, &apart)?;
@@ -79,6 +80,8 @@ fn ballot_file(table: &Table) -> BallotFile {
     let is_free = |column: &usize| !kept.contains(column);
     let differs_by_ballot = |column: &usize| match table.roles[*column] {
         Some(Role::Voter) => true,
+        // The first rows of a long file may all be of one minute.
+        Some(Role::Time) if !head.is_whole && table.mostly(*column, |cell| day_part(cell) != cell) => true,
         None | Some(Role::None | Role::Time) => {
             table.rows.columns[*column].values.len() > FEW_VALUES.max(table.rows.len() / 4)
         }

@@ -46,7 +46,7 @@ pub(crate) fn is_mostly_distinct(table: &Table, column: usize) -> bool {
 pub(crate) fn is_identifier(table: &Table, column: usize) -> bool {
     let header = &table.headers[column];
     // A header that recurs may begin a second table beside the first.
-    if !header.is_empty() && table.headers[..column].contains(header) {
+    if !header.is_empty() && table.with_same_header(column).0 < column {
         return false;
     }
     if table.has_numbers(column) {
@@ -101,18 +101,27 @@ pub(crate) struct PlaceSum {
 /// Returns the figures of each run of counted rows that agree in `place`, in the order of the file.
 pub(crate) fn place_sums(table: &Table, place: &Column, figures: &[usize]) -> Vec<PlaceSum> {
     let labels = table.joined(&table.columns_where(|role| matches!(role, Role::Choice | Role::Party | Role::Contest)));
-    let mut sums: Vec<PlaceSum> = Vec::new();
-    for row in &table.counted {
-        if sums.last().is_none_or(|last| place.code(last.row) != place.code(row)) {
-            sums.push(PlaceSum { row, digest: 0, is_round: true, large: 0 });
+    let read = |column: &usize| {
+        let cells = &table.rows.columns[*column];
+        (
+            *column,
+            cells,
+            Vec::from_iter(cells.values.iter().map(|cell| table.numbers.whole_number(cell.as_bytes()).unwrap_or(0))),
+        )
+    };
+    let (figures, mut sums) = (Vec::from_iter(figures.iter().map(read)), Vec::<PlaceSum>::new());
+    for (rows, code) in place.runs(&table.counted) {
+        if sums.last().is_none_or(|last| place.code(last.row) != code) {
+            sums.push(PlaceSum { row: rows.start, digest: 0, is_round: true, large: 0 });
         }
         let Some(sum) = sums.last_mut() else { continue };
-        for &column in figures {
-            let figure = table.figure(row, column).unwrap_or(0);
-            let key = FxBuildHasher.hash_one((column, labels.code(row)));
-            sum.digest = sum.digest.wrapping_add(figure.wrapping_mul(FxBuildHasher.hash_one(key ^ key >> 29)));
-            sum.is_round &= figure.is_multiple_of(10);
-            sum.large += usize::from(figure >= 100);
+        for (column, cells, by_code) in &figures {
+            for row in rows.clone() {
+                let (figure, key) = (by_code[cells.code(row)], FxBuildHasher.hash_one((column, labels.code(row))));
+                sum.digest = sum.digest.wrapping_add(figure.wrapping_mul(FxBuildHasher.hash_one(key ^ key >> 29)));
+                sum.is_round &= figure.is_multiple_of(10);
+                sum.large += usize::from(figure >= 100);
+            }
         }
     }
     sums

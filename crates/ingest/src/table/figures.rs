@@ -11,7 +11,12 @@ use crate::dictionary::words;
 
 /// The figures of a column in the counted rows; an empty cell is 0.
 pub(crate) fn figures(table: &Table, column: usize) -> Vec<u128> {
-    table.counted.iter().map(|row| table.figure(row, column).unwrap_or(0).into()).collect()
+    let cells = &table.rows.columns[column];
+    let by_code: Vec<u64> =
+        cells.values.iter().map(|cell| table.numbers.whole_number(cell.as_bytes()).unwrap_or(0)).collect();
+    let mut figures = Vec::with_capacity(table.counted.len());
+    figures.extend(table.counted.iter().map(|row| u128::from(by_code[cells.code(row)])));
+    figures
 }
 
 /// Returns the sums of `columns` in the counted rows.

@@ -1,6 +1,5 @@
 //! Opens files and sheets, and finds their separator and header.
 
-use crate::dictionary::cells::is_nothing;
 use std::collections::BTreeMap;
 use std::io::Read;
 use std::ops::RangeInclusive;
@@ -15,7 +14,7 @@ use saylau_sources::width::{MAX_HEADER_BYTES, check_width};
 use saylau_tally::finding::ReadAs;
 
 use crate::count::files::open_text;
-use crate::dictionary::cells::{figure, is_numeric};
+use crate::dictionary::cells::{figure, is_nothing, is_numeric};
 use crate::dictionary::words::{self, Match};
 
 /// How many bytes at the start of a file are its sample.

@@ -12,10 +12,11 @@ pub(crate) mod stored;
 pub(crate) mod trailer;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
-use std::io::Read;
+use std::ops::Range;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use rayon::prelude::*;
+use rustc_hash::FxHashMap;
 use saylau_sources::blocks::Blocks;
 use saylau_sources::coded::{BLOCK_BYTES, CodedFile, CodedRows};
 use saylau_sources::column_name::FileCell;
@@ -86,6 +87,8 @@ pub(crate) struct Table {
     pub(super) frequencies: Vec<OnceLock<Vec<u64>>>,
     /// The columns that have been joined, by their parts.
     pub(super) joined: Mutex<BTreeMap<Vec<usize>, Column>>,
+    /// The first and the last column with each header.
+    pub(super) by_header: OnceLock<FxHashMap<String, (usize, usize)>>,
     /// The filters that apply, each with its column.
     pub filters: Vec<(usize, RowFilter)>,
     /// The rules by which a stored election skips rows, each with its column.
@@ -137,6 +140,7 @@ impl Table {
             counted: RowSet::default(),
             frequencies: Vec::new(),
             joined: Mutex::default(),
+            by_header: OnceLock::new(),
             filters: Vec::new(),
             skipped: Vec::new(),
             totals: BTreeMap::new(),
@@ -155,14 +159,10 @@ impl Table {
             notes: Vec::new(),
             head,
         };
-        let coded = table.parse(&table.head.text[..])?;
+        let Head { name, text, opening, width, .. } = &table.head;
+        let coded = CodedRows::read(&text[..], opening.delimiter, *width).map_err(|error| explain(name, error))?;
         table.set_rows(Rows::new(&coded, table.head.data.0));
         Ok(table)
-    }
-
-    pub(crate) fn parse(&self, text: impl Read + Send) -> Result<CodedRows, Error> {
-        CodedRows::read(text, self.head.opening.delimiter, self.width())
-            .map_err(|error| explain(&self.head.name, error))
     }
 
     /// Reads all rows, and returns them unless the sample had them already.
@@ -188,8 +188,13 @@ impl Table {
             let codes = || columns.iter().map(|column| column.code(row));
             codes().all(|code| code == 0) || header.as_ref().is_some_and(|header| codes().eq(header.iter().copied()))
         };
-        self.kinds =
-            (0..self.rows.len()).map(|row| if is_note(row) { RowKind::Note } else { RowKind::Counted }).collect();
+        self.kinds = vec![RowKind::Counted; self.rows.len()];
+        let all = RowSet::from_iter(std::iter::once(0..self.rows.len()));
+        let may_be_note =
+            |(_, code): &(_, usize)| *code == 0 || header.as_ref().is_some_and(|header| header[0] == *code);
+        for (rows, _) in columns.iter().take(1).flat_map(|first| first.runs(&all)).filter(may_be_note) {
+            rows.filter(|row| is_note(*row)).for_each(|row| self.kinds[row] = RowKind::Note);
+        }
         self.update_counted();
     }
 
@@ -326,6 +331,18 @@ impl Table {
         words::is(&self.headers[column], meaning)
     }
 
+    /// Returns the first and the last column of the file that have the header of `column`.
+    pub(crate) fn with_same_header(&self, column: usize) -> (usize, usize) {
+        let by_header = self.by_header.get_or_init(|| {
+            let mut all = FxHashMap::default();
+            for (column, header) in self.headers[..self.width()].iter().enumerate() {
+                all.entry(header.clone()).or_insert((column, column)).1 = column;
+            }
+            all
+        });
+        by_header.get(&self.headers[column]).copied().unwrap_or((column, column))
+    }
+
     /// Returns the columns whose role is `wanted`.
     pub(crate) fn columns_where(&self, wanted: impl Fn(Role) -> bool) -> Vec<usize> {
         (0..self.roles.len()).filter(|column| self.roles[*column].is_some_and(&wanted)).collect()
@@ -369,7 +386,15 @@ impl Table {
         self.frequencies[column].get_or_init(|| {
             let cells = &self.rows.columns[column];
             let mut rows = vec![0; cells.values.len()];
-            self.counted.iter().for_each(|row| rows[cells.code(row)] += self.rows.counts.at(row));
+            // Only groups of ballots stand for several rows.
+            let count = |run: Range<usize>| {
+                if self.rows.lines.is_empty() {
+                    run.map(|row| self.rows.counts.at(row)).sum()
+                } else {
+                    run.len() as u64
+                }
+            };
+            cells.runs(&self.counted).for_each(|(run, code)| rows[code] += count(run));
             rows
         })
     }

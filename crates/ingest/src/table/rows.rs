@@ -1,11 +1,13 @@
 //! The rows of a table, stored by column so that each distinct cell is interpreted once.
 
+use std::ops::Range;
 use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 use saylau_sources::coded::{CodedRows, Dictionary, Ints};
 
 use super::head::clean;
+use crate::count::row_set::{RowSet, runs};
 
 /// The cells of a column as codes of its distinct values. The empty cell has the code 0. Clones share
 /// their memory.
@@ -61,6 +63,18 @@ impl Column {
         &self.values[self.code(row)]
     }
 
+    /// Splits `rows` into runs with one code each.
+    #[inline]
+    pub(crate) fn runs<'a>(&'a self, rows: &'a RowSet) -> impl Iterator<Item = (Range<usize>, usize)> {
+        rows.ranges().iter().flat_map(|rows| self.runs_in(rows.clone()))
+    }
+
+    /// Like [`runs`](Self::runs), for adjacent rows.
+    #[inline]
+    pub(crate) fn runs_in(&self, rows: Range<usize>) -> impl Iterator<Item = (Range<usize>, usize)> {
+        runs(&self.codes, rows)
+    }
+
     pub(crate) fn fill_down(&mut self) {
         let mut above = 0;
         self.codes = (0..self.codes.len())
@@ -77,16 +91,20 @@ impl Column {
     #[must_use]
     pub(crate) fn joined(&self, other: &Self) -> Self {
         let mut known: FxHashMap<(usize, usize), u64> = [((0, 0), 0)].into_iter().collect();
-        let (mut values, mut last) = (vec![String::new()], ((0, 0), 0));
+        // A cell of the column with more values usually has the same cell beside it as the last time.
+        let (mut values, mut recent) =
+            (vec![String::new()], vec![((0, 0), 0); self.values.len().max(other.values.len())]);
+        let is_left_finer = self.values.len() > other.values.len();
         let code = |row: usize| {
             let (left, right) = (self.code(row), other.code(row));
+            let last = &mut recent[if is_left_finer { left } else { right }];
             if last.0 != (left, right) {
                 let code = known.entry((left, right)).or_insert_with(|| {
                     let gap = if left == 0 || right == 0 { "" } else { "/" };
                     values.push([&self.values[left], gap, &other.values[right]].concat());
                     values.len() as u64 - 1
                 });
-                last = ((left, right), *code);
+                *last = ((left, right), *code);
             }
             last.1
         };
@@ -119,10 +137,9 @@ impl Rows {
             counts: Ints::repeat(1, coded.len() - above),
             ..Self::default()
         };
-        for (row, cells) in (above..coded.len()).map(|row| (row, coded.widths().index_at(row))) {
-            if cells < width || (cells > width && coded.overlong().binary_search(&row).is_ok()) {
-                rows.uneven.push((row - above, cells));
-            }
+        for (run, cells) in runs(coded.widths(), above..coded.len()).filter(|(_, cells)| *cells != width) {
+            let uneven = run.filter(|row| cells < width || coded.overlong().binary_search(row).is_ok());
+            rows.uneven.extend(uneven.map(|row| (row - above, cells)));
             rows.has_spare_cells |= cells > width;
         }
         rows

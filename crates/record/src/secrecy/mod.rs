@@ -129,11 +129,12 @@ impl Record {
 /// Returns an error if adding up a row's ballots overflows.
 pub fn findings(contest: &Contest, count: &ContestCount, min_ballots: u64) -> Result<Vec<(Id, Finding)>, Overflow> {
     let mut found = Vec::new();
-    for row in &count.stations {
-        for finding in
-            disclosures(&row.count, &option_ids(contest, &row.constituency), contest.votes_each, min_ballots)?
-        {
-            found.push((row.station.clone(), finding));
+    for rows in count.stations.chunk_by(|left, right| left.constituency == right.constituency) {
+        let options = option_ids(contest, &rows[0].constituency);
+        for row in rows {
+            for finding in disclosures(&row.count, &options, contest.votes_each, min_ballots)? {
+                found.push((row.station.clone(), finding));
+            }
         }
     }
     Ok(found)

@@ -20,7 +20,24 @@ use super::merge::merge;
 /// The groups of stations whose sums can be derived from the results so far, by contest and constituency. It has only
 /// the stations that the last result counted.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Published(BTreeMap<Id, BTreeMap<Id, Vec<Vec<Id>>>>);
+pub struct Published(BTreeMap<Id, BTreeMap<Id, Vec<Group>>>);
+
+/// The stations of a group. Nearly every group has one.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(untagged)]
+enum Group {
+    One(Id),
+    Several(Vec<Id>),
+}
+
+impl Group {
+    fn stations(&self) -> &[Id] {
+        match self {
+            Self::One(station) => std::slice::from_ref(station),
+            Self::Several(stations) => stations,
+        }
+    }
+}
 
 /// How a new result relates to the earlier ones.
 #[derive(Default)]
@@ -46,16 +63,21 @@ impl Published {
         let constituencies = self.0.entry(count.contest.clone()).or_default();
         for rows in count.stations.chunk_by(|left, right| left.constituency == right.constituency) {
             let constituency = &rows[0].constituency;
-            let earlier = earlier.remove(constituency).unwrap_or_default();
+            // Earlier groups can only divide merged rows.
+            let earlier = if row_of.is_empty() { Vec::new() } else { earlier.remove(constituency).unwrap_or_default() };
             let numbered = earlier.iter().enumerate();
-            let group_of: BTreeMap<&Id, usize> =
-                numbered.flat_map(|(number, group)| group.iter().map(move |station| (station, number))).collect();
-            let mut groups: BTreeMap<_, Vec<Id>> = BTreeMap::new();
+            let group_of: BTreeMap<&Id, usize> = numbered
+                .flat_map(|(number, group)| group.stations().iter().map(move |station| (station, number)))
+                .collect();
+            let (mut groups, mut shared) = (Vec::with_capacity(rows.len()), BTreeMap::<_, Vec<Id>>::new());
             for StationCount { station, .. } in rows {
-                let row = row_of.get(&(constituency, station)).copied().unwrap_or(station);
-                groups.entry((row, group_of.get(station))).or_default().push(station.clone());
+                match row_of.get(&(constituency, station)) {
+                    Some(row) => shared.entry((row, group_of.get(station))).or_default().push(station.clone()),
+                    None => groups.push(Group::One(station.clone())),
+                }
             }
-            constituencies.insert(constituency.clone(), groups.into_values().collect());
+            groups.extend(shared.into_values().map(Group::Several));
+            constituencies.insert(constituency.clone(), groups);
         }
     }
 
@@ -88,7 +110,7 @@ impl Published {
                 };
                 let mut uncovered: BTreeMap<&Id, &StationCount> = rows.iter().map(|row| (&row.station, row)).collect();
                 let mut revealing = BTreeSet::new();
-                for stations in groups {
+                for stations in groups.iter().map(Group::stations) {
                     let (left, gone): (Vec<&Id>, Vec<&Id>) = stations.iter().partition(|id| uncovered.contains_key(id));
                     let counts: Vec<&Count> =
                         left.iter().filter_map(|id| uncovered.remove(id)).map(|row| &row.count).collect();

@@ -148,7 +148,8 @@ pub(crate) fn stations(record: &Record, counts: &[impl Borrow<ContestCount>]) ->
         contests,
     };
     // `miniz_oxide` has no CPU-specific code paths, so the output is the same on every machine.
-    bytes = miniz_oxide::deflate::compress_to_vec(&bytes, 8);
+    // The figures of many stations are mostly noise, in which a long search for matches finds little.
+    bytes = miniz_oxide::deflate::compress_to_vec(&bytes, if bytes.len() > 256 << 10 { 1 } else { 8 });
     let figures = base64::encode(&bytes).into();
     Ok(Stations { names: serde_json::to_string(&names).map_err(render_error("report.html"))?, figures, number })
 }
@@ -199,20 +200,18 @@ fn pack_contest(
     packed::write_names(rows.iter().map(|row| row.station.as_str()), bytes);
     let max_options = contest.constituencies.iter().map(|constituency| constituency.options.len()).max().unwrap_or(0);
     let mut encoder = packed::Columns::default();
-    let columns = (0..3 + accounts.len() + max_options).map(|place| {
-        let cell = |row: &StationRow| match place {
-            0 => row.region,
-            1 => row.constituency,
-            2 => i64::from(row.counted),
-            _ => {
-                let place = place - 3;
-                let votes = || row.votes.get(place - accounts.len()).copied().map_or(0, clamp_figure);
-                row.accounts.get(place).copied().unwrap_or_else(votes)
-            }
-        };
-        encoder.write(rows.iter().map(cell).collect(), bytes)
-    });
-    let columns = columns.collect();
+    let mut columns = vec![Vec::new(); 3 + accounts.len() + max_options];
+    columns.iter_mut().for_each(|column| column.reserve_exact(rows.len()));
+    for row in &rows {
+        let (leading, votes) = columns.split_at_mut(3 + accounts.len());
+        let cells =
+            [row.region, row.constituency, i64::from(row.counted)].into_iter().chain(row.accounts.iter().copied());
+        leading.iter_mut().zip(cells).for_each(|(column, cell)| column.push(cell));
+        for (option, column) in votes.iter_mut().enumerate() {
+            column.push(row.votes.get(option).copied().map_or(0, clamp_figure));
+        }
+    }
+    let columns = columns.into_iter().map(|column| encoder.write(column, bytes)).collect();
     let merged = record.secrecy.merged.iter().filter(|merged| merged.contest == contest.id);
     let merged = merged.map(|row| (row.row.to_string(), row.stations.iter().map(Id::to_string).collect()));
     ContestNames {

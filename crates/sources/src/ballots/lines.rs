@@ -40,11 +40,61 @@ impl Line<'_> {
     }
 }
 
+/// Adjacent lines that each have `width` cells.
+#[derive(Clone, Copy)]
+pub(crate) struct Lines<'s> {
+    text: &'s [u8],
+    origin: usize,
+    /// The separator positions, starting with the one before the first line.
+    separators: &'s [u16],
+    width: usize,
+    pub may_have_quotes: bool,
+}
+
+impl<'s> Lines<'s> {
+    pub(crate) fn len(self) -> usize {
+        self.separators.len().saturating_sub(1) / self.width
+    }
+
+    pub(crate) fn first(self, lines: usize) -> Self {
+        Self { separators: &self.separators[..=lines * self.width], ..self }
+    }
+
+    pub(crate) fn skip(self, lines: usize) -> Self {
+        Self { separators: &self.separators[lines * self.width..], ..self }
+    }
+
+    /// Returns the byte range of these adjacent columns in each line, with their quotes.
+    #[inline]
+    pub(crate) fn spans(self, Range { start, end }: Range<usize>) -> impl Iterator<Item = Range<usize>> {
+        let after = move |separator: u16| self.origin.wrapping_add(usize::from(separator));
+        let ends = self.separators.get(end..).unwrap_or_default().iter().step_by(self.width);
+        self.separators.get(start..).unwrap_or_default().iter().step_by(self.width).zip(ends).map(
+            move |(first, last)| {
+                let (first, last) = (after(*first), after(*last).wrapping_sub(1));
+                let has_return = end == self.width && self.text.get(last.wrapping_sub(1)) == Some(&b'\r');
+                first..last.wrapping_sub(usize::from(has_return))
+            },
+        )
+    }
+
+    pub(crate) fn iter(self) -> impl Iterator<Item = Line<'s>> {
+        let Self { origin, width, may_have_quotes, .. } = self;
+        let lines = self.separators.windows(width + 1).step_by(width).zip(self.spans(0..width));
+        lines.map(move |(separators, line)| Line { origin, separators, end: line.end, may_have_quotes })
+    }
+}
+
 /// Calls `visit`, in order, for each line of `padded` that is a complete row of `width` cells.
 ///
 /// Lines near an ambiguous quote or carriage return may be skipped. A caller that needs every row must parse the gaps
 /// between the visited lines.
 pub fn scan(padded: &[u8], delimiter: u8, width: usize, mut visit: impl FnMut(&Line)) {
+    scan_adjacent(padded, delimiter, width, |lines| lines.iter().for_each(|line| visit(&line)));
+}
+
+/// Like [`scan`], but passes on many lines at once.
+pub(crate) fn scan_adjacent(padded: &[u8], delimiter: u8, width: usize, mut visit: impl FnMut(Lines)) {
     let (instructions, length) = (Instructions::detect(Scanner::Fastest), padded.len() - PADDING);
     let (mut separators, mut at) = (vec![0; WINDOW + 2 * WORD], 0);
     while at < length {
@@ -56,26 +106,20 @@ pub fn scan(padded: &[u8], delimiter: u8, width: usize, mut visit: impl FnMut(&L
         // `="17"` is not a quoted cell, and is harmless as long as its quotes contain no separator.
         let quotes_are_harmless = || memchr::memchr_iter(delimiter, window).count() + found.rows == found.separators;
         if !found.lone_cr && found.lines == found.rows && (!found.stray_quote || quotes_are_harmless()) {
-            let is_uniform =
-                found.rows * width < all.len() && width > 0 && (1..=found.rows).all(|row| ends_line(row * width));
-            let mut first = 0;
-            for _ in 0..found.rows {
-                let last = if is_uniform {
-                    first + width
-                } else {
-                    (first + 1..all.len()).find(|at| ends_line(*at)).unwrap_or(first)
-                };
-                let line = &window[usize::from(all[first])..usize::from(all[last]) - 1];
-                let length = line.strip_suffix(b"\r").unwrap_or(line).len();
-                if last - first == width && length > 0 {
-                    visit(&Line {
-                        origin: at,
-                        separators: &all[first..=last],
-                        end: at + usize::from(all[first]) + length,
-                        may_have_quotes: found.quoted,
-                    });
+            let lines =
+                |separators| Lines { text: padded, origin: at, separators, width, may_have_quotes: found.quoted };
+            // With a single column, a line could be empty.
+            if width > 1 && found.rows * width < all.len() && (1..=found.rows).all(|row| ends_line(row * width)) {
+                visit(lines(&all[..=found.rows * width]));
+            } else {
+                let mut first = 0;
+                for last in (1..all.len()).filter(|at| ends_line(*at)) {
+                    let line = &window[usize::from(all[first])..usize::from(all[last]) - 1];
+                    if last - first == width && !matches!(line, [] | [b'\r']) {
+                        visit(lines(&all[first..=last]));
+                    }
+                    first = last;
                 }
-                first = last;
             }
         }
         at += memchr::memrchr(b'\n', window).map_or(window.len(), |end| end + 1);

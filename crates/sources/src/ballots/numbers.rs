@@ -175,6 +175,8 @@ pub(super) struct Marker<'l> {
     recent: Vec<(SeriesCursor, [Word; BUFFERED_WORDS])>,
     /// The unordered numbers of the current series.
     page_buffers: PageBuffers,
+    /// The last number that [`Self::try_mark`] marked, and whether it was one more than the number before.
+    latest: (u64, bool),
     rows: u64,
     shards: Vec<Vec<u64>>,
 }
@@ -187,6 +189,7 @@ impl<'l> Marker<'l> {
             words: [Word::default(); BUFFERED_WORDS],
             recent: Vec::new(),
             page_buffers: PageBuffers::default(),
+            latest: (0, false),
             rows: 0,
             shards: vec![Vec::new(); SHARD_COUNT],
         }
@@ -194,14 +197,36 @@ impl<'l> Marker<'l> {
 
     #[inline(always)]
     fn mark(&mut self, number: u64) {
-        let (at, bit) = ((number / 64) as usize % BUFFERED_WORDS, 1 << (number % 64));
-        if self.words[at].number != number / 64 {
+        self.mark_bits(number / 64, 1 << (number % 64));
+    }
+
+    #[inline(always)]
+    fn mark_bits(&mut self, number: u64, bits: u64) {
+        let at = (number % BUFFERED_WORDS as u64) as usize;
+        if self.words[at].number != number {
             self.flush(at);
-            self.words[at].number = number / 64;
+            self.words[at].number = number;
         }
         let word = &mut self.words[at];
-        word.duplicates |= word.seen & bit;
-        word.seen |= bit;
+        word.duplicates |= word.seen & bits;
+        word.seen |= bits;
+    }
+
+    /// Returns `true` if the last two numbers of [`Self::try_mark`] were consecutive and in one hundred.
+    #[inline(always)]
+    pub(super) fn is_consecutive(&self) -> bool {
+        self.latest.1
+    }
+
+    /// Marks the `count` numbers after the last one of [`Self::try_mark`].
+    pub(super) fn mark_following(&mut self, count: u64) {
+        let last = self.latest.0 + count;
+        while self.latest.0 < last {
+            let next = self.latest.0 + 1;
+            let bits = (last - self.latest.0).min(64 - next % 64);
+            self.mark_bits(next / 64, u64::MAX >> (64 - bits) << (next % 64));
+            self.latest.0 += bits;
+        }
     }
 
     /// Moves the numbers of a buffered word to the shared bitmap, the page buffers or the hashes.
@@ -305,10 +330,12 @@ impl<'l> Marker<'l> {
     #[inline(always)]
     pub(super) fn try_mark(&mut self, contest: usize, cell: Cell) -> bool {
         if let Some(number) = self.cursor.parse_near(contest, cell) {
+            self.latest = (number, number.wrapping_sub(self.latest.0) == 1);
             self.mark(number);
             return true;
         }
         let Some(number) = self.cursor.parse(contest, cell) else { return false };
+        self.latest = (number, false);
         if self.cursor.jumps > 1 {
             self.rows += 1;
             self.buffer_number(number);

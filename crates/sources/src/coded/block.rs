@@ -1,14 +1,17 @@
 //! Parses a block of rows into codes.
 
 use std::io;
+use std::ops::Range;
 
 use super::Dictionary;
-use crate::ballots::lines::{Line, PADDING, scan};
+use crate::ballots::lines::{Line, Lines, PADDING, scan_adjacent};
 use crate::records::{Record, Records};
 use crate::sheet::RowPlace;
 
 /// The most columns accepted; a wider file is not a table of results.
 const MAX_COLUMNS: usize = 20_000;
+/// A dictionary with up to this many cells is kept for the next block, which probably has the same.
+const MAX_KEPT_CELLS: usize = 4096;
 
 /// A block with dictionaries of its own, so that any thread can parse it. Its buffers are reused for the next block.
 #[derive(Default)]
@@ -16,7 +19,7 @@ pub(super) struct Block {
     pub text: Vec<u8>,
     /// The line, the offset, the length and the number of cells of each row.
     pub places: [Vec<u64>; 4],
-    pub columns: Vec<(Dictionary, Vec<u64>)>,
+    pub columns: Vec<BlockColumn>,
     /// The rows that have a filled cell after the last column.
     pub overlong: Vec<usize>,
     pub line_ends: u64,
@@ -26,13 +29,25 @@ pub(super) struct Block {
     pub is_damaged: bool,
 }
 
+/// The cells of one column in a block.
+#[derive(Default)]
+pub(super) struct BlockColumn {
+    pub dictionary: Dictionary,
+    pub codes: Vec<u32>,
+    /// The code in the table of each cell that earlier blocks have added to the dictionary.
+    pub in_table: Vec<u32>,
+}
+
 impl Block {
     /// Parses the first `width` columns of the text.
     pub(super) fn parse(&mut self, delimiter: u8, width: usize) -> io::Result<()> {
         self.places.iter_mut().for_each(Vec::clear);
         self.columns.resize_with(width, Default::default);
-        for (dictionary, codes) in &mut self.columns {
-            dictionary.clear();
+        for BlockColumn { dictionary, codes, in_table } in &mut self.columns {
+            if dictionary.count() > MAX_KEPT_CELLS {
+                dictionary.clear();
+                in_table.clear();
+            }
             codes.clear();
         }
         self.overlong.clear();
@@ -44,15 +59,17 @@ impl Block {
         let text = &padded[..length];
         let (mut records, mut record, mut result) = (Records::new(text, delimiter, 1), Record::default(), Ok(()));
         // The scanner finds the regular rows, and the others are parsed one by one.
-        scan(&padded, delimiter, width, |line| {
-            let row = line.span(0, width - 1);
-            while result.is_ok() && records.skip_empty_lines() < row.start {
-                result = self.add_record(&mut records, &mut record, (text, delimiter));
-            }
-            if records.skip_empty_lines() == row.start && row.start > 0 && self.add_line(&padded, line) {
-                let place = RowPlace { line: records.line(), start: row.start, end: row.end };
-                self.add_place(place, width);
-                records.skip_past(place);
+        scan_adjacent(&padded, delimiter, width, |mut lines| {
+            while let Some(row) = lines.spans(0..width).next() {
+                while result.is_ok() && records.skip_empty_lines() < row.start {
+                    result = self.add_record(&mut records, &mut record, (text, delimiter));
+                }
+                let is_next = records.skip_empty_lines() == row.start && row.start > 0;
+                let simple = lines.first(if is_next { count_simple(text, lines) } else { 0 });
+                if let Some(last) = self.add_lines(&padded, simple, records.line()) {
+                    records.skip_past(last);
+                }
+                lines = lines.skip(simple.len().max(1));
             }
         });
         while result.is_ok() && records.skip_empty_lines() < length {
@@ -64,26 +81,24 @@ impl Block {
         result
     }
 
-    /// Adds the cells of a line. Returns `false` if one needs unescaping.
-    #[inline]
-    fn add_line(&mut self, padded: &[u8], line: &Line) -> bool {
-        if !line.may_have_quotes {
-            for ((dictionary, codes), cell) in self.columns.iter_mut().zip(line.cells()) {
-                codes.push(dictionary.code_in(padded, cell).into());
-            }
-            return true;
-        }
-        let unquoted = |cell: std::ops::Range<usize>| {
-            let quotes = usize::from(matches!(padded[cell.clone()], [b'"', .., b'"']));
-            cell.start + quotes..cell.end - quotes
-        };
-        let is_simple = line.cells().all(|cell| !padded[unquoted(cell)].contains(&b'"'));
-        if is_simple {
-            for ((dictionary, codes), cell) in self.columns.iter_mut().zip(line.cells()) {
-                codes.push(dictionary.code_in(padded, unquoted(cell)).into());
+    /// Adds lines whose cells need no unescaping, column by column. Returns the place of the last.
+    fn add_lines(&mut self, padded: &[u8], lines: Lines, first_line: u64) -> Option<RowPlace> {
+        let (width, count) = (self.columns.len(), lines.len());
+        let Range { start, end } = lines.skip(count.checked_sub(1)?).spans(0..width).next()?;
+        for (column, BlockColumn { dictionary, codes, .. }) in self.columns.iter_mut().enumerate() {
+            let cells = lines.spans(column..column + 1);
+            if lines.may_have_quotes {
+                dictionary.add_codes(padded, cells.map(|cell| unquoted(padded, cell)), codes);
+            } else {
+                dictionary.add_codes(padded, cells, codes);
             }
         }
-        is_simple
+        let [numbers, starts, lengths, widths] = &mut self.places;
+        numbers.extend(first_line..first_line + count as u64);
+        starts.extend(lines.spans(0..width).map(|row| row.start as u64));
+        lengths.extend(lines.spans(0..width).map(|row| row.end.wrapping_sub(row.start) as u64));
+        widths.resize(numbers.len(), width as u64);
+        Some(RowPlace { line: first_line + count as u64 - 1, start, end })
     }
 
     fn add_record(
@@ -103,19 +118,26 @@ impl Block {
             self.swallowing.get_or_insert(place.line);
         }
         self.is_damaged |= record.is_open();
-        for (column, (dictionary, codes)) in self.columns.iter_mut().enumerate() {
-            codes.push(dictionary.code(record.get(column).unwrap_or_default()).into());
+        for (column, BlockColumn { dictionary, codes, .. }) in self.columns.iter_mut().enumerate() {
+            codes.push(dictionary.code(record.get(column).unwrap_or_default()));
         }
         if record.iter().skip(self.columns.len()).any(|cell| !cell.is_empty()) {
             self.overlong.push(self.places[0].len());
         }
-        self.add_place(place, record.len());
+        let place = [place.line, place.start as u64, (place.end - place.start) as u64, record.len() as u64];
+        self.places.iter_mut().zip(place).for_each(|(all, value)| all.push(value));
         Ok(())
     }
+}
 
-    #[inline]
-    fn add_place(&mut self, RowPlace { line, start, end }: RowPlace, cells: usize) {
-        let place = [line, start as u64, (end - start) as u64, cells as u64];
-        self.places.iter_mut().zip(place).for_each(|(all, value)| all.push(value));
-    }
+#[inline]
+fn unquoted(text: &[u8], cell: Range<usize>) -> Range<usize> {
+    let quotes = usize::from(matches!(text[cell.clone()], [b'"', .., b'"']));
+    cell.start + quotes..cell.end - quotes
+}
+
+/// Returns how many lines come before the first with a cell that needs unescaping.
+fn count_simple(text: &[u8], lines: Lines) -> usize {
+    let is_simple = |line: &Line| line.cells().all(|cell| !text[unquoted(text, cell)].contains(&b'"'));
+    if lines.may_have_quotes { lines.iter().take_while(is_simple).count() } else { lines.len() }
 }

@@ -16,8 +16,7 @@ const PACKED_BYTES: usize = size_of::<u128>();
 #[derive(Clone, Default)]
 pub struct Dictionary {
     codes: HashTable<(Key, u32)>,
-    /// The last short cell that was looked up, and its code.
-    last: (Key, u32),
+
     text: Vec<u8>,
     /// The start and end of each non-empty cell.
     spans: Vec<(usize, usize)>,
@@ -31,7 +30,6 @@ impl Dictionary {
         self.codes.clear();
         self.text.clear();
         self.spans.clear();
-        self.last = Default::default();
     }
 
     /// Returns the number of codes.
@@ -56,32 +54,34 @@ impl Dictionary {
         if cell.len() < PACKED_BYTES {
             let mut padded = [0; PACKED_BYTES];
             padded[..cell.len()].copy_from_slice(cell);
-            return self.short_code(&padded, cell.len());
+            return self.short_code(short_key(&padded, cell.len()), cell);
         }
         let key = [FxBuildHasher.hash_one(cell), u64::MAX];
         let found = self.codes.find(hash(key), |&(other, code)| other == key && self.cell(code as usize) == cell);
         if let Some(&(_, code)) = found { code } else { self.add(key, cell) }
     }
 
-    /// Like [`Self::code`], but faster for a cell that has further bytes after it in `text`.
-    #[inline]
-    pub(super) fn code_in(&mut self, text: &[u8], cell: Range<usize>) -> u32 {
-        match text[cell.start..].first_chunk() {
-            Some(padded) if cell.len() < PACKED_BYTES => self.short_code(padded, cell.len()),
-            _ => self.code(&text[cell]),
-        }
+    /// Appends the code of each cell to `codes`. It is fastest if further bytes follow the cells in `text`.
+    pub(super) fn add_codes(&mut self, text: &[u8], cells: impl Iterator<Item = Range<usize>>, codes: &mut Vec<u32>) {
+        // A cell that equals the one above it is not looked up.
+        let mut above = (Key::default(), 0);
+        codes.extend(cells.map(move |Range { start, end }| {
+            let length = end.wrapping_sub(start);
+            let padded = text.get(start..start.wrapping_add(PACKED_BYTES)).and_then(<[u8]>::first_chunk);
+            let (Some(padded), ..PACKED_BYTES) = (padded, length) else { return self.code(&text[start..end]) };
+            let key = short_key(padded, length);
+            if !are_equal(key, above.0) {
+                above = (key, self.short_code(key, &padded[..length]));
+            }
+            above.1
+        }));
     }
 
-    #[inline]
-    #[expect(clippy::cast_possible_truncation, reason = "takes the halves of a number")]
-    fn short_code(&mut self, padded: &[u8; PACKED_BYTES], length: usize) -> u32 {
-        let bytes = u128::from_le_bytes(*padded) & MASKS[length];
-        let key = [bytes as u64, (bytes >> 64) as u64 | (length as u64) << 56];
-        if key != self.last.0 {
-            let found = self.codes.find(hash(key), |(other, _)| *other == key).map(|(_, code)| *code);
-            self.last = (key, found.unwrap_or_else(|| self.add(key, &padded[..length])));
-        }
-        self.last.1
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "called for most cells of a table")]
+    fn short_code(&mut self, key: Key, cell: &[u8]) -> u32 {
+        let found = self.codes.find(hash(key), |(other, _)| are_equal(*other, key));
+        if let Some(&(_, code)) = found { code } else { self.add(key, cell) }
     }
 
     #[cold]
@@ -110,6 +110,19 @@ static MASKS: [u128; PACKED_BYTES] = {
 #[inline]
 fn hash([low, high]: Key) -> u64 {
     FixedState::default().hash_one((low, high))
+}
+
+#[inline]
+#[expect(clippy::cast_possible_truncation, reason = "takes the halves of a number")]
+fn short_key(padded: &[u8; PACKED_BYTES], length: usize) -> Key {
+    let bytes = u128::from_le_bytes(*padded) & MASKS[length];
+    [bytes as u64, (bytes >> 64) as u64 | (length as u64) << 56]
+}
+
+/// Compares in registers. `==` would store both keys, and wait to load them as vectors.
+#[inline]
+fn are_equal(one: Key, other: Key) -> bool {
+    (one[0] ^ other[0]) | (one[1] ^ other[1]) == 0
 }
 
 #[cfg(test)]

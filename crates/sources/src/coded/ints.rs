@@ -1,5 +1,6 @@
 //! A vector of integers that uses only as many bytes for each as the largest needs.
 
+use std::ops::{BitAnd, BitOr, Range};
 use std::sync::Arc;
 
 /// Every integer is loaded and stored as a whole word, so this many bytes follow the last.
@@ -43,7 +44,34 @@ impl Ints {
     #[inline]
     pub fn at(&self, index: usize) -> u64 {
         let offset = index.wrapping_mul(self.stride).wrapping_add(self.start);
-        self.bytes[offset..].first_chunk().map_or(0, |word| u64::from_le_bytes(*word)) & self.mask
+        self.word(offset) & self.mask
+    }
+
+    #[inline]
+    fn word(&self, offset: usize) -> u64 {
+        let word = self.bytes.get(offset..offset.wrapping_add(WORD)).and_then(<[u8]>::first_chunk);
+        u64::from_le_bytes(*word.expect("the index is less than the length"))
+    }
+
+    /// Returns the first index of a non-empty `range` whose integer differs from the one before, or else its end.
+    #[inline]
+    pub fn run_end(&self, Range { start, end }: Range<usize>) -> usize {
+        if self.stride == 0 || start + 1 == end {
+            return end;
+        } else if self.at(start) != self.at(start + 1) {
+            return start + 1;
+        }
+        // Within a run, each byte equals the one that is a stride further on.
+        let (first, length) = (self.start + start * self.stride, (end - 1 - start) * self.stride);
+        let mut equal = 0;
+        while equal < length {
+            let differing = self.word(first + equal) ^ self.word(first + equal + self.stride);
+            equal += differing.trailing_zeros() as usize / 8;
+            if differing != 0 {
+                break;
+            }
+        }
+        if equal < length { start + 1 + equal / self.stride } else { end }
     }
 
     /// Like [`Self::at`], for integers that were indices or lengths.
@@ -80,31 +108,41 @@ impl Ints {
     }
 
     /// Appends `values`.
-    pub fn extend_from_slice(&mut self, values: &[u64]) {
+    pub fn extend_from_slice<T: Copy + Into<u64> + BitOr<Output = T> + BitAnd<Output = T>>(&mut self, values: &[T]) {
         let Some(&first) = values.first() else { return };
-        if self.stride == 0 && self.get(0).is_none_or(|own| own == first) && values.iter().all(|value| *value == first)
-        {
+        let (any, all) = values.iter().fold((first, first), |(any, all), value| (any | *value, all & *value));
+        let (first, any) = (first.into(), any.into());
+        if self.stride == 0 && self.get(0).is_none_or(|own| own == first) && any == all.into() {
             *self = Self::repeat(first, self.len + values.len());
             return;
         }
-        let bits = values.iter().copied().chain(self.get(0)).fold(1, |bits, value| bits | value);
-        let stride = bits.ilog2() as usize / 8 + 1;
+        let bytes = (any | self.get(0).unwrap_or(0) | 1).ilog2() as usize / 8 + 1;
+        let stride = if bytes > 4 { WORD } else { bytes };
         if stride > self.stride {
             let mask = u64::MAX >> (8 * (WORD - stride));
             let narrow = std::mem::replace(self, Self { stride, mask, ..Self::default() });
             self.write(narrow.len, narrow.iter());
         }
-        self.write(values.len(), values.iter().copied());
+        self.write(values.len(), values.iter().map(|value| (*value).into()));
     }
 
     /// Appends `count` values that fit.
     fn write(&mut self, count: usize, values: impl Iterator<Item = u64>) {
-        let (bytes, stride) = (Arc::make_mut(&mut self.bytes), self.stride);
-        let mut offset = self.start + self.len * stride;
-        bytes.resize(offset + count * stride + WORD, 0);
-        for value in values {
-            bytes[offset..][..WORD].copy_from_slice(&value.to_le_bytes());
-            offset += stride;
+        fn store<const STRIDE: usize>(bytes: &mut [u8], values: impl Iterator<Item = u64>) {
+            for (slot, value) in bytes.as_chunks_mut::<STRIDE>().0.iter_mut().zip(values) {
+                slot.copy_from_slice(&value.to_le_bytes()[..STRIDE]);
+            }
+        }
+
+        let (bytes, offset) = (Arc::make_mut(&mut self.bytes), self.start + self.len * self.stride);
+        bytes.resize(offset + count * self.stride + WORD, 0);
+        let bytes = &mut bytes[offset..];
+        match self.stride {
+            1 => store::<1>(bytes, values),
+            2 => store::<2>(bytes, values),
+            3 => store::<3>(bytes, values),
+            4 => store::<4>(bytes, values),
+            _ => store::<WORD>(bytes, values),
         }
         self.len += count;
     }
@@ -128,6 +166,18 @@ impl FromIterator<u64> for Ints {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn runs_end_where_the_integers_change() {
+        for scale in [0, 1, 300, 70_000, 1 << 24, 1 << 40] {
+            let values: Vec<u64> = (0..60_u64).map(|index| index.isqrt() % 3 * scale).collect();
+            let ints = Ints::from_iter(values.clone()).skip(2);
+            for (start, end) in (1..=58).flat_map(|end| (0..end).map(move |start| (start, end))) {
+                let expected = (start..end).find(|at| values[at + 2] != values[start + 2]).unwrap_or(end);
+                assert_eq!(ints.run_end(start..end), expected, "{scale}: {start}..{end}");
+            }
+        }
+    }
 
     #[test]
     fn keeps_values_while_widening() {

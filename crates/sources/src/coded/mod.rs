@@ -10,7 +10,7 @@ use std::io::{self, Read};
 use rayon::prelude::*;
 use saylau_tally::finding::ReadAs;
 
-use self::block::Block;
+use self::block::{Block, BlockColumn};
 use crate::blocks::Blocks;
 use crate::opening::Digest;
 use crate::records::normalise_line_ends;
@@ -94,11 +94,12 @@ impl CodedRows {
             }
             all.extend_from_slice(own);
         }
-        for ((dictionary, all), (own, codes)) in self.columns.iter_mut().zip(&mut block.columns) {
-            let in_table: Vec<u32> = own.cells().map(|cell| dictionary.code(cell)).collect();
-            #[expect(clippy::cast_possible_truncation, reason = "codes have 32 bits")]
+        for ((cells, all), BlockColumn { dictionary, codes, in_table }) in
+            self.columns.iter_mut().zip(&mut block.columns)
+        {
+            in_table.extend((in_table.len()..dictionary.count()).map(|code| cells.code(dictionary.cell(code))));
             for code in &mut *codes {
-                *code = in_table[*code as usize].into();
+                *code = in_table[*code as usize];
             }
             all.extend_from_slice(codes);
         }
@@ -156,6 +157,11 @@ impl CodedRows {
     /// Returns the first line on which a stray quote swallows the following rows.
     pub fn swallowing_line(&self) -> Option<u64> {
         self.swallowing
+    }
+
+    /// Returns `true` if a quote is not closed, or some bytes are not UTF-8.
+    pub fn is_damaged(&self) -> bool {
+        self.is_damaged
     }
 
     /// Returns whether these rows can replace a text with this `beginning` and `delimiter`. A damaged text must be read

@@ -183,7 +183,7 @@ struct Reader<'a> {
 }
 
 /// A file's row groups, and the reading of each of its source files.
-type GroupReadings = (Vec<Group>, Vec<SourceRows>);
+type GroupReadings<'g> = (&'g [Group], Vec<SourceRows>);
 
 impl Reader<'_> {
     fn read(&self, used: &[GroupedFile]) -> Result<Counted, Error> {
@@ -206,23 +206,24 @@ impl Reader<'_> {
     }
 
     /// Counts a file's groups minus the `picked` rows, then reads those rows individually.
-    fn read_file(&self, file: &GroupedFile, picked: &[Picked]) -> Result<GroupReadings, Error> {
-        let (mut groups, rows) = self.grouped.groups.of(file.input);
+    fn read_file(&self, file: &GroupedFile, picked: &[Picked]) -> Result<GroupReadings<'_>, Error> {
+        let rows = &self.grouped.rows[file.input];
         let mut picked_per_group: BTreeMap<usize, u64> = BTreeMap::new();
         for row in picked {
             *picked_per_group.entry(row.group).or_default() += 1;
         }
-        for group in &mut groups {
-            group.rows -= picked_per_group.get(&group.index).unwrap_or(&0);
-        }
+
         let single = sparse_text(picked);
         let read_source_file = |source_file: usize| {
             let source = &self.scope.settings.sources[self.inputs.source_files[source_file].source];
             let header = open(self.scope, source, &file.head)?;
             let read = if matches!(source.layout, Layout::Marks { .. }) { marks::read } else { choice::read };
-            let mut reading =
-                SourceRows { source_file, grouped_rows: Some(GroupedRows::new(&groups)), ..SourceRows::default() };
-            read(self.scope, source, &mut header.with_rows(&rows), &mut reading)?;
+            let mut reading = SourceRows {
+                source_file,
+                grouped_rows: Some(GroupedRows::new(rows, &picked_per_group)),
+                ..SourceRows::default()
+            };
+            read(self.scope, source, &mut header.with_rows(&rows.text), &mut reading)?;
             if !picked.is_empty() {
                 let mut sheet = header.with_rows(&single);
                 reading.grouped_rows = None;
@@ -233,7 +234,7 @@ impl Reader<'_> {
         };
         let readings: Vec<Result<_, Error>> = file.uses.clone().into_par_iter().map(read_source_file).collect();
         let readings = readings.into_iter().collect::<Result<_, _>>()?;
-        Ok((groups, readings))
+        Ok((&rows.groups, readings))
     }
 
     /// Selects the rows to read individually: those of groups that some source file did not count, and those whose ballot

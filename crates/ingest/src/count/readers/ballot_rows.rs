@@ -3,9 +3,12 @@
 //! Numbered ballots are also kept until the numbers of all files have been compared, so that duplicates can be
 //! subtracted again. A row may also represent a group of ballots: see `ballot_groups`.
 
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
 use rustc_hash::FxHashMap;
 use saylau_manifest::SourceSettings;
-use saylau_sources::ballots::groups::Group;
+use saylau_sources::coded::CodedRows;
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::Error;
 use saylau_sources::reason::Reason;
@@ -14,9 +17,11 @@ use saylau_tally::finding::Code;
 use saylau_tally::mapping::{Mapping, Meaning};
 use toml::Spanned;
 
+use super::known_groups::KnownGroups;
 use super::mapping;
 use super::selection::Selection;
 use super::source_rows::{IdentifiedBy, Mark, NumberedBallot, SourceRows, Tally, malformed};
+use crate::count::grouped::GroupRows;
 use crate::count::scope::{Located, Locator, Scope};
 use crate::count::stored_formats::plain::PlainRules;
 use crate::exports::key_ids::KeyIds;
@@ -25,6 +30,8 @@ use crate::exports::key_ids::KeyIds;
 pub(crate) struct GroupedRows {
     /// Each row's byte offset and number of ballots.
     rows: Vec<(usize, u64)>,
+    /// The cells of the rows, if each group has exactly one that can be read.
+    coded: Option<Arc<CodedRows>>,
     /// The outcome of each row's group.
     pub outcomes: Vec<GroupOutcome>,
     /// The numbering scopes: the cell values within which ballot numbers are unique.
@@ -43,9 +50,13 @@ pub(crate) enum GroupOutcome {
 }
 
 impl GroupedRows {
-    pub(crate) fn new(groups: &[Group]) -> Self {
-        let rows = groups.iter().map(|group| (group.start, group.rows)).collect();
-        Self { rows, outcomes: vec![GroupOutcome::NotCounted; groups.len()], within: Vec::new() }
+    /// Takes the groups of a file, without the rows that are `picked` from each.
+    pub(crate) fn new(GroupRows { groups, coded, .. }: &GroupRows, picked: &BTreeMap<usize, u64>) -> Self {
+        let rows =
+            groups.iter().map(|group| (group.start, group.rows - picked.get(&group.index).unwrap_or(&0))).collect();
+        let starts = groups.iter().map(|group| group.start as u64);
+        let coded = coded.clone().ok().filter(|coded| !coded.is_damaged() && coded.starts().iter().eq(starts));
+        Self { rows, coded, outcomes: vec![GroupOutcome::NotCounted; groups.len()], within: Vec::new() }
     }
 }
 
@@ -57,6 +68,8 @@ pub(crate) struct BallotColumns<'a> {
     pub selection: Selection<'a>,
     /// The column of the ballot number.
     pub number: Option<usize>,
+    /// The columns that have the vote.
+    pub votes: Vec<usize>,
 }
 
 impl<'a> BallotColumns<'a> {
@@ -72,6 +85,7 @@ impl<'a> BallotColumns<'a> {
             locator: Locator::new(source, sheet, scope.file)?,
             selection: Selection::new(scope, source, sheet)?,
             number: number.map(|name| sheet.column(name, scope.file)).transpose()?,
+            votes: Vec::new(),
         })
     }
 
@@ -171,21 +185,46 @@ impl BallotCounter<'_> {
         mark: impl Fn(&Row, &Located) -> Result<Mark, Reason>,
     ) -> Result<(), Error> {
         let to_u32 = |number: usize| u32::try_from(number).map_err(|_| Error::internal("too many groups"));
-        let (mut index, mut previous) = (0, None);
-        while let Some(row) = sheet.next_row()? {
-            index += groups.rows[index + 1..].iter().take_while(|(start, _)| *start <= row.place.start).count();
+        let BallotColumns { scope, source, selection, votes, .. } = self.columns;
+        let skipping = source.rules.skip.iter().map(|rule| sheet.column(&rule.column, scope.file).ok());
+        let placing: Vec<usize> =
+            skipping.flatten().chain(selection.columns()).chain([&self.places[..], &self.within].concat()).collect();
+        let mut known = groups.coded.as_deref().and_then(|coded| KnownGroups::new(coded, votes, &placing));
+        let select = |reading: &mut SourceRows, is_selected: bool, rows: u64| {
+            if let Some(selected) = &mut reading.selected {
+                selected.add(is_selected, usize::try_from(rows).map_err(|_| Error::internal("too many rows"))?);
+            }
+            Ok::<_, Error>(())
+        };
+        let mut next = 0;
+        loop {
+            let first = next;
+            while let Some((outcome, vote)) = known.as_ref().and_then(|known| known.get(next, &reading.tallies)) {
+                let (_, weight) = groups.rows[next];
+                select(reading, vote.is_some(), weight)?;
+                if let Some((tally, mark)) = vote {
+                    reading.rows += weight;
+                    reading.tallies[tally].add(mark, weight);
+                }
+                (groups.outcomes[next], next) = (outcome, next + 1);
+            }
+            if next > first {
+                sheet.skip_to(groups.rows.get(next).map_or(sheet.content().len(), |(start, _)| *start));
+            }
+            let Some(row) = sheet.next_row()? else { return Ok(()) };
+            let passed = groups.rows[next..].iter().take_while(|(start, _)| *start <= row.place.start).count();
+            next += passed;
+            let index = next - 1;
             // The scanner treats the lines between two stray quotes as one row, so they must be read individually.
-            if previous.replace(index) == Some(index) {
+            if passed == 0 {
                 groups.outcomes[index] = GroupOutcome::NotCounted;
                 continue;
             }
-            let (weight, is_selected) = (groups.rows[index].1, self.columns.selection.matches(&row));
-            if let Some(selected) = &mut reading.selected {
-                selected.add(is_selected, usize::try_from(weight).map_err(|_| Error::internal("too many rows"))?);
-            }
-            if !is_selected {
-                groups.outcomes[index] = GroupOutcome::OtherSource;
-            } else if let Ok((tally, _)) = self.add_ballot(&row, weight, reading, &mark) {
+            let (weight, is_selected) = (groups.rows[index].1, selection.matches(&row));
+            select(reading, is_selected, weight)?;
+            let mut vote = None;
+            if is_selected {
+                let Ok((tally, mark)) = self.add_ballot(&row, weight, reading, &mark) else { continue };
                 let within = self.within(&row);
                 // Comparing two empty boxes is slow on some processors, and they are always equal.
                 if groups.within.last().is_none_or(|last| !within.is_empty() && *last != within) {
@@ -193,9 +232,14 @@ impl BallotCounter<'_> {
                 }
                 let contest = to_u32(reading.tallies[tally].located.contest)?;
                 groups.outcomes[index] = GroupOutcome::Counted { contest, within: to_u32(groups.within.len() - 1)? };
+                vote = Some((tally, mark));
+            } else {
+                groups.outcomes[index] = GroupOutcome::OtherSource;
+            }
+            if let Some(known) = &mut known {
+                known.insert(index, groups.outcomes[index], vote, &reading.tallies);
             }
         }
-        Ok(())
     }
 
     /// Adds `weight` copies of a row's ballot to its station's tally. Returns the tally's index and the mark.

@@ -26,8 +26,9 @@ pub(crate) fn read(
     let Layout::Choice { ballot, choice, choices, marks } = &source.layout else {
         return Err(Error::internal("expected a source with the choice layout"));
     };
-    let columns = BallotColumns::new(scope, source, sheet, ballot.as_ref())?;
+    let mut columns = BallotColumns::new(scope, source, sheet, ballot.as_ref())?;
     let column = sheet.column(choice, scope.file)?;
+    columns.votes.push(column);
     let mut mapping = Mapping { choices: mapping::spellings(choices), ..columns.mapping(sheet) };
     mapping::add_columns(&mut mapping, sheet, Meaning::Choice, [column]);
     // An option's spelling takes precedence over a word for a blank, invalid or overvoted ballot.

@@ -24,8 +24,9 @@ pub(crate) fn read(
     let Layout::Marks { ballot, options, marked, unmarked } = &source.layout else {
         return Err(Error::internal("expected a source with the marks layout"));
     };
-    let columns = BallotColumns::new(scope, source, sheet, ballot.as_ref())?;
+    let mut columns = BallotColumns::new(scope, source, sheet, ballot.as_ref())?;
     let options = option_columns(scope, source, options.as_ref(), &columns.locator, sheet)?;
+    columns.votes.extend(options.iter().flatten().flatten().flat_map(|paper| &paper.on_paper));
     let mut mapping = columns.mapping(sheet);
     mapping::add_options(&mut mapping, scope, sheet, &options);
     reading.mapping = Some(Arc::new(mapping));

@@ -5,6 +5,7 @@ pub(crate) mod ballot_rows;
 pub(crate) mod choice;
 pub(crate) mod cvr;
 pub(crate) mod figures;
+mod known_groups;
 pub(crate) mod mapping;
 pub(crate) mod marks;
 pub(crate) mod option_columns;

@@ -23,12 +23,25 @@ pub(crate) struct UnusedTracker {
     all_accounted: bool,
 }
 
-/// A cell's (is non-empty, is a whole number) flags.
-pub(crate) type CellKind = (bool, bool);
+/// What a cell contains.
+#[derive(Clone, Copy)]
+pub(crate) enum CellKind {
+    Empty,
+    Text,
+    /// Something that may be a decimal or a percentage.
+    Numeric,
+    WholeNumber,
+}
 
-pub(crate) fn cell_kind(row: &Row, column: usize) -> CellKind {
-    let cell = row.cell(column);
-    (!cell.is_empty(), row.whole_number(cell).is_some())
+impl CellKind {
+    pub(crate) fn new(row: &Row, column: usize) -> Self {
+        match row.cell(column) {
+            [] => Self::Empty,
+            cell if row.whole_number(cell).is_some() => Self::WholeNumber,
+            cell if cell.iter().any(u8::is_ascii_digit) && !cell.iter().any(u8::is_ascii_alphabetic) => Self::Numeric,
+            _ => Self::Text,
+        }
+    }
 }
 
 /// Running statistics on one unused column.
@@ -36,6 +49,7 @@ struct ColumnStats {
     position: usize,
     filled: u64,
     numbers: u64,
+    has_figures: bool,
     /// The column's sum per contest and constituency, which is the number of votes it would add.
     votes: ByConstituency,
     /// Whether every figure so far equals the sum of its row's votes.
@@ -43,6 +57,14 @@ struct ColumnStats {
     last: Option<u64>,
     /// Whether the figures so far are [ascending, descending]. Codes are often sorted; votes hardly ever are.
     in_order: [bool; 2],
+}
+
+impl ColumnStats {
+    fn add(&mut self, kind: CellKind, rows: u64) {
+        self.filled += if matches!(kind, CellKind::Empty) { 0 } else { rows };
+        self.numbers += if matches!(kind, CellKind::WholeNumber) { rows } else { 0 };
+        self.has_figures |= matches!(kind, CellKind::Numeric | CellKind::WholeNumber);
+    }
 }
 
 /// A number for each contest and constituency.
@@ -60,6 +82,7 @@ impl UnusedTracker {
             position,
             filled: 0,
             numbers: 0,
+            has_figures: false,
 
             votes: BTreeMap::new(),
             is_sum: true,
@@ -73,18 +96,25 @@ impl UnusedTracker {
     /// Counts which unused cells of a row are filled and which are numbers.
     pub(crate) fn observe(&mut self, row: &Row) {
         if row.malformed.is_none() {
-            self.observe_kinds(|column| cell_kind(row, column));
+            self.columns.iter_mut().for_each(|column| column.add(CellKind::new(row, column.position), 1));
         }
     }
 
-    /// Like [`Self::observe`], but takes a function that returns the kind of each cell.
-    #[inline]
-    pub(crate) fn observe_kinds(&mut self, kind: impl Fn(usize) -> CellKind) {
-        for column in &mut self.columns {
-            let (filled, number) = kind(column.position);
-            column.filled += u64::from(filled);
-            column.numbers += u64::from(number);
+    /// Like [`Self::observe`], for the kinds of cells in one column, each with its number of rows.
+    pub(crate) fn observe_column(&mut self, position: usize, kinds: impl Iterator<Item = (CellKind, u64)>) {
+        if let Ok(index) = self.columns.binary_search_by_key(&position, |column| column.position) {
+            kinds.for_each(|(kind, rows)| self.columns[index].add(kind, rows));
         }
+    }
+
+    /// Returns `true` if no column is unused.
+    pub(crate) fn is_empty(&self) -> bool {
+        self.columns.is_empty()
+    }
+
+    /// Returns `true` if an unused column has a number of any kind.
+    pub(crate) fn has_figures(&self) -> bool {
+        self.columns.iter().any(|column| column.has_figures)
     }
 
     /// Updates the evidence on whether a row's unused numbers could be votes, given its total `votes` and accounts.

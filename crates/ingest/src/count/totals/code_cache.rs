@@ -1,49 +1,49 @@
 //! A fast path for dictionary-encoded rows with one figure, in any order. Each rule in a description tests a single
 //! cell or name, so a row can be resolved from the cache if each of its cells and names has occurred in a counted row.
 
+use std::ops::Range;
+
 use rustc_hash::FxHashMap;
 use saylau_sources::coded::{CodedRows, Ints};
 use saylau_sources::sheet::Row;
 
 use super::columns::{PlaceColumns, TotalsColumns};
-use super::packed::{Figure, PlaceKey};
-use crate::count::readers::unused::{CellKind, UnusedTracker, cell_kind};
+use super::packed::{Figure, PackedRows, PlaceKey};
+use crate::count::combination::Combination;
+use crate::count::readers::unused::{CellKind, UnusedTracker};
 
 /// The number of code combinations stored in a dense array. Additional combinations are stored in a hash map.
 const MAX_DENSE_KEYS: usize = 1 << 20;
 
 /// A map from the combined codes of several columns to a number.
-struct CodeMap {
-    /// Each column's codes and number of distinct codes.
-    columns: Vec<(Ints, usize)>,
+pub(super) struct CodeMap {
+    columns: Combination,
     /// Each number plus one, so that the memory of a new map need not be written.
     dense: Vec<u64>,
     sparse: FxHashMap<usize, u64>,
 }
 
 impl CodeMap {
-    /// Creates an empty map. Returns `None` if the number of code combinations overflows a `usize`.
     fn new(columns: &[usize], table: &CodedRows) -> Option<Self> {
-        // A column derived from the file name has no codes and is the same in every row.
-        let columns = columns.iter().filter_map(|index| table.columns().get(*index));
-        let columns: Vec<_> = columns.map(|(cells, codes)| (codes.clone(), cells.count())).collect();
-        let keys = columns.iter().try_fold(1_usize, |keys, (_, codes)| keys.checked_mul(*codes))?;
-        Some(Self { columns, dense: vec![0; keys.min(MAX_DENSE_KEYS)], sparse: FxHashMap::default() })
+        let columns = Combination::new(columns.iter().copied(), table)?;
+        Some(Self { dense: vec![0; columns.count().min(MAX_DENSE_KEYS)], columns, sparse: FxHashMap::default() })
     }
 
-    #[inline]
-    fn key(&self, row: usize) -> usize {
-        self.columns.iter().fold(0, |key, (codes, count)| key.wrapping_mul(*count).wrapping_add(codes.index_at(row)))
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "a few instructions for each of millions of rows")]
+    fn get<T: TryFrom<u64>>(&self, row: usize) -> Option<T> {
+        let key = self.columns.key(row);
+        let stored = if let Some(stored) = self.dense.get(key) { *stored } else { self.get_sparse(key) };
+        stored.checked_sub(1)?.try_into().ok()
     }
 
-    #[inline]
-    fn get(&self, row: usize) -> Option<u64> {
-        let key = self.key(row);
-        self.dense.get(key).or_else(|| self.sparse.get(&key))?.checked_sub(1)
+    #[inline(never)]
+    fn get_sparse(&self, key: usize) -> u64 {
+        self.sparse.get(&key).copied().unwrap_or(0)
     }
 
-    fn set(&mut self, row: usize, number: u64) {
-        let (key, stored) = (self.key(row), number.wrapping_add(1));
+    fn set(&mut self, row: usize, number: impl Into<u64>) {
+        let (key, stored) = (self.columns.key(row), number.into().wrapping_add(1));
         match self.dense.get_mut(key) {
             Some(slot) => *slot = stored,
             None => _ = self.sparse.insert(key, stored),
@@ -51,68 +51,105 @@ impl CodeMap {
     }
 }
 
-/// A cache of the resolved values of the codes seen in counted rows.
-pub(super) struct CodeCache {
-    /// The contest, constituency, region, station, choice and part, unless they are the same in all rows.
-    maps: Vec<(usize, CodeMap)>,
-    /// The names of the last counted row.
-    names: [u32; 6],
-    votes: CodeMap,
-    /// The remaining columns, which are unused or only filter rows.
-    others: Vec<usize>,
-    /// The codes of each column and, for the remaining ones, the kind of each cell.
-    kinds: Vec<(Ints, Vec<Option<CellKind>>)>,
+/// A column that is unused or only filters rows.
+struct OtherColumn {
+    index: usize,
+    codes: Ints,
+    /// For each code, 0 if it is unknown, or else one more than the number of rows that the cache has read with it.
+    rows: Vec<u64>,
+    kinds: Vec<(usize, CellKind)>,
 }
 
-impl CodeCache {
-    /// Creates an empty cache. Returns `None` if rows have several figures, or versions.
-    pub(super) fn new(columns: &TotalsColumns, table: &CodedRows) -> Option<Self> {
+/// A cache of the resolved values of the codes seen in counted rows.
+pub(super) struct CodeCache<'t> {
+    table: &'t CodedRows,
+    /// The contest, constituency, region and station.
+    places: [CodeMap; 4],
+    choice: CodeMap,
+    part: CodeMap,
+    votes: CodeMap,
+    others: Vec<OtherColumn>,
+}
+
+impl<'t> CodeCache<'t> {
+    /// Creates a cache that knows only the `stations` of an earlier source. Returns `None` if rows have several
+    /// figures, or versions.
+    pub(super) fn new(columns: &TotalsColumns, table: &'t CodedRows, stations: Option<CodeMap>) -> Option<Self> {
         let ([group], []) = (&columns.groups[..], &columns.sums[..]) else { return None };
-        let [votes] = group.votes[..] else { return None };
         let PlaceColumns { contest, station, region, constituency, version: None } = &columns.place else {
             return None;
         };
-        let name_columns: [&[usize]; 6] =
-            [contest, constituency.as_slice(), region.as_slice(), station, &group.choice, &columns.parts];
-        let named = name_columns.iter().enumerate().filter(|(_, columns)| !columns.is_empty());
-        let is_other = |index: &usize| *index != votes && !name_columns.iter().any(|columns| columns.contains(index));
-        Some(Self {
-            maps: named.map(|(name, columns)| Some((name, CodeMap::new(columns, table)?))).collect::<Option<_>>()?,
-            names: [0; 6],
-            votes: CodeMap::new(&[votes], table)?,
-            others: (0..table.columns().len()).filter(is_other).collect(),
-            kinds: (table.columns().iter().enumerate())
-                .map(|(index, (cells, codes))| {
-                    (codes.clone(), vec![None; if is_other(&index) { cells.count() } else { 0 }])
-                })
-                .collect(),
-        })
+        let [_] = group.votes[..] else { return None };
+        let read =
+            [contest, constituency.as_slice(), region.as_slice(), station, &group.choice, &columns.parts, &group.votes];
+        let others =
+            table.columns().iter().enumerate().filter(|(index, _)| !read.iter().any(|own| own.contains(index)));
+        let others = others.map(|(index, (cells, codes))| OtherColumn {
+            index,
+            codes: codes.clone(),
+            rows: vec![0; cells.count()],
+            kinds: Vec::new(),
+        });
+        let [contest, constituency, region, station, choice, part, votes] = read.map(|own| CodeMap::new(own, table));
+        let places = [contest?, constituency?, region?, stations.or(station)?];
+        Some(Self { table, places, choice: choice?, part: part?, votes: votes?, others: others.collect() })
     }
 
     /// Caches the resolved values of the counted row with this index.
     pub(super) fn insert(&mut self, index: usize, row: &Row, place: PlaceKey, figure: Figure) {
-        self.names = [place.contest, place.constituency, place.region, place.station, figure.choice, figure.part];
-        self.maps.iter_mut().for_each(|(name, map)| map.set(index, self.names[*name].into()));
+        let names = [place.contest, place.constituency, place.region, place.station];
+        self.places.iter_mut().zip(names).for_each(|(map, name)| map.set(index, name));
+        self.choice.set(index, figure.choice);
+        self.part.set(index, figure.part);
         self.votes.set(index, figure.number);
-        for &column in &self.others {
-            let (codes, kinds) = &mut self.kinds[column];
-            kinds[codes.index_at(index)] = Some(cell_kind(row, column));
+        for OtherColumn { index: column, codes, rows, kinds } in &mut self.others {
+            let code = codes.index_at(index);
+            if rows[code] == 0 {
+                rows[code] = 1;
+                kinds.push((code, CellKind::new(row, *column)));
+            }
         }
     }
 
-    /// Returns the place and figure of a row if all of its codes are cached, and records its unused cells in `unused`.
-    #[inline]
-    pub(super) fn lookup(&self, index: usize, unused: &mut UnusedTracker) -> Option<(PlaceKey, Figure)> {
-        let mut names = self.names;
-        for (name, map) in &self.maps {
-            names[*name] = u32::try_from(map.get(index)?).ok()?;
+    /// Adds `rows` to `found` for as long as all of their codes are cached. Returns the first that was not added.
+    pub(super) fn read(&mut self, Range { mut start, end }: Range<usize>, found: &mut PackedRows) -> usize {
+        while start < end {
+            let [Some(contest), Some(constituency), Some(region), Some(station)] =
+                self.places.each_ref().map(|map| map.get(start))
+            else {
+                break;
+            };
+            let place = PlaceKey { contest, constituency, region, station, version: 0 };
+            for row in start..self.places.iter().rfold(end, |end, map| map.columns.run_end(start..end)) {
+                let Some(figure) = self.figure(row) else { return row };
+                found.push(self.table.place(row), place, &[figure]);
+                start = row + 1;
+            }
         }
-        let [contest, constituency, region, station, choice, part] = names;
-        let figure = Figure { choice, part, number: self.votes.get(index)?, ..Figure::default() };
-        let kind = |column: usize| self.kinds[column].1[self.kinds[column].0.index_at(index)];
-        self.others.iter().all(|&column| kind(column).is_some()).then(|| {
-            unused.observe_kinds(|column| kind(column).unwrap_or_default());
-            (PlaceKey { contest, constituency, region, station, version: 0 }, figure)
-        })
+        start
+    }
+
+    /// Returns the figure of a row and counts its other cells, if all are cached.
+    #[inline]
+    fn figure(&mut self, row: usize) -> Option<Figure> {
+        let (choice, part, number) = (self.choice.get(row)?, self.part.get(row)?, self.votes.get(row)?);
+        for (known, OtherColumn { codes, rows, .. }) in self.others.iter_mut().enumerate() {
+            let rows = &mut rows[codes.index_at(row)];
+            if *rows == 0 {
+                self.others[..known].iter_mut().for_each(|other| other.rows[other.codes.index_at(row)] -= 1);
+                return None;
+            }
+            *rows = rows.wrapping_add(1);
+        }
+        Some(Figure { choice, part, number, ..Figure::default() })
+    }
+
+    /// Tells `unused` about the cells of the rows that the cache has read, and returns the stations.
+    pub(super) fn finish(self, unused: &mut UnusedTracker) -> CodeMap {
+        for OtherColumn { index, rows, kinds, .. } in self.others {
+            unused.observe_column(index, kinds.into_iter().map(|(code, kind)| (kind, rows[code] - 1)));
+        }
+        let [.., stations] = self.places;
+        stations
     }
 }

@@ -71,13 +71,13 @@ impl Totals {
         inputs: &Inputs,
         files: &[ReadFile],
         readings: &mut [SourceRows],
-    ) {
-        stations::build(scope, inputs, files, Extracts { texts: &self.texts, extracts: &self.extracts }, readings);
+    ) -> Result<(), Error> {
+        stations::build(scope, inputs, files, Extracts { texts: &self.texts, extracts: &self.extracts }, readings)?;
         let mut strict = readings.iter_mut().filter_map(|reading| reading.extract.take()).map(|extract| *extract);
-        let Some((first, mut texts)) = strict.next() else { return };
+        let Some((first, mut texts)) = strict.next() else { return Ok(()) };
         let mut extracts = vec![first];
         extracts.extend(strict.map(|(extract, own)| extract.renumbered(&texts.merge(&own))));
-        stations::build(scope, inputs, files, Extracts { texts: &texts, extracts: &extracts }, readings);
+        stations::build(scope, inputs, files, Extracts { texts: &texts, extracts: &extracts }, readings)
     }
 }
 

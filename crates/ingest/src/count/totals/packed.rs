@@ -58,13 +58,16 @@ pub(crate) struct PackedRows {
     /// Cache of each choice's last contest and constituency, which usually saves a lookup in `seen`.
     last_by_choice: Vec<Option<NamedChoice>>,
     /// The rows, encoded as varints with seven bits per byte. A row's location is a delta from the previous row of its
-    /// run. The two low bits of the length flag the common case: a single plain figure directly below the previous row.
+    /// run. The common case is a single small figure directly below the previous row. It takes one word instead, with
+    /// the length of the line ending in its two low bits, which are otherwise zero.
     bytes: Vec<u8>,
     last: RowPlace,
 }
 
 impl PackedRows {
     /// Appends a row with its location in the file and its figures.
+    #[inline(always)]
+    #[expect(clippy::inline_always, reason = "a few instructions for each of millions of rows")]
     pub(crate) fn push(&mut self, location: RowPlace, place: PlaceKey, figures: &[Figure]) {
         // The rows of a reshaped table need not be in file order.
         let follows = location.line >= self.last.line && location.start >= self.last.end;
@@ -77,10 +80,22 @@ impl PackedRows {
             (location.start - self.last.end) as u64,
             (location.end - location.start) as u64,
         );
-        if let (1, 1..4, [Figure { choice, part: 0, number, repeats: false, is_unreported: false }]) =
-            (lines, gap, figures)
+        if let (
+            1,
+            1..4,
+            ..0x4000,
+            &[
+                Figure {
+                    choice: choice @ ..0x100_0000,
+                    part: 0,
+                    number: number @ ..0x100_0000,
+                    repeats: false,
+                    is_unreported: false,
+                },
+            ],
+        ) = (lines, gap, length, figures)
         {
-            self.put_varints([length << 2 | gap, (*choice).into(), *number]);
+            self.bytes.extend_from_slice(&(gap | length << 2 | u64::from(choice) << 16 | number << 40).to_le_bytes());
         } else {
             self.put_varints([length << 2, lines, gap, figures.len() as u64]);
             for &Figure { choice, part, number, repeats, is_unreported } in figures {
@@ -154,18 +169,22 @@ impl RunCursor<'_> {
     #[inline(always)]
     #[expect(clippy::inline_always, reason = "a few instructions for each of millions of rows")]
     pub(super) fn next(&mut self, figures: &mut Vec<Figure>) -> Option<RowPlace> {
-        let [head] = self.read_varints()?;
-        let is_plain = head & 3 > 0;
-        let [lines, gap, count] = if is_plain { [1, head & 3, 1] } else { self.read_varints()? };
-        let start = self.last.end + usize::try_from(gap).ok()?;
-        self.last = RowPlace { line: self.last.line + lines, start, end: start + usize::try_from(head >> 2).ok()? };
         figures.clear();
+        if let Some((word, rest)) = self.bytes.as_slice().split_first_chunk()
+            && word[0] & 3 > 0
+        {
+            let word = u64::from_le_bytes(*word);
+            let start = self.last.end + (word & 3) as usize;
+            (self.bytes, self.last) =
+                (rest.iter(), RowPlace { line: self.last.line + 1, start, end: start + (word >> 2 & 0x3fff) as usize });
+            figures.push(Figure { choice: (word >> 16 & 0xff_ffff) as u32, number: word >> 40, ..Figure::default() });
+            return Some(self.last);
+        }
+        let [length, lines, gap, count] = self.read_varints()?;
+        let start = self.last.end + usize::try_from(gap).ok()?;
+        self.last = RowPlace { line: self.last.line + lines, start, end: start + usize::try_from(length >> 2).ok()? };
         for _ in 0..count {
-            let [choice, part, number] = if is_plain {
-                self.read_varints().map(|[choice, number]| [choice, 0, number])?
-            } else {
-                self.read_varints()?
-            };
+            let [choice, part, number] = self.read_varints()?;
             figures.push(Figure {
                 choice: u32::try_from(choice).ok()?,
                 part: u32::try_from(part >> 2).ok()?,

@@ -1,6 +1,6 @@
 //! Extracts the figures from each row of a described table.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::sync::Arc;
 
@@ -20,12 +20,15 @@ use super::interner::Interner;
 use super::packed::{Figure, PackedRows, PlaceKey};
 use super::select::match_wildcard;
 use super::shape;
-use super::shared_table::SharedTable;
+use super::shared_table::{SharedTable, StationRules};
 use crate::count::readers::selection::Selected;
 use crate::count::readers::source_rows::{CellPlace, SourceRows, malformed, not_a_number, record_skipped};
 use crate::count::readers::unused::UnusedTracker;
 use crate::count::readers::versions::parse_version;
 use crate::count::stored_formats::layouts::StrictRules;
+
+/// The most rows that are searched at a time for one of another width, so that a search is not repeated often.
+const MAX_RUN: usize = 256;
 
 /// The settings needed to read one described source.
 pub(crate) struct Context<'a> {
@@ -56,8 +59,8 @@ pub(crate) struct Extract {
     pub(super) columns: PlaceColumns,
     /// The first column that names a choice, if any does.
     pub(super) choice_column: Option<usize>,
-    /// Whether the table has columns that are not read.
-    pub(super) has_other_columns: bool,
+    /// Whether the table has figures that are not read.
+    pub(super) has_other_figures: bool,
     pub found: PackedRows,
     /// The total and subtotal rows.
     pub(super) totals: PackedRows,
@@ -233,22 +236,28 @@ impl<'a> TableReader<'a> {
             return false;
         }
         let own = shared.rows_to_read(sheet, &self.columns, (source.rules.cells, file.extra().flags.joins_lines));
-        let (mut known, mut next) = (CodeCache::new(&self.columns, table), data.start);
+        let station_rules = StationRules::new(&self.columns, source.rules.cells);
+        let (mut known, mut next) =
+            (CodeCache::new(&self.columns, table, shared.take_stations(&station_rules)), data.start);
         for range in own.as_ref().map_or(std::slice::from_ref(&data), |own| own.ranges()) {
-            let range = range.start.max(data.start)..range.end.min(data.end);
+            let mut range = range.start.max(data.start)..range.end.min(data.end);
             if range.is_empty() {
                 continue;
             }
             record_selection(&mut self.reading.selected, false, range.start - next);
             next = range.end;
-            for index in range {
-                let location = table.place(index);
-                let known = if table.widths().index_at(index) == width { known.as_mut() } else { None };
-                if let Some((place, figure)) = known.as_ref().and_then(|known| known.lookup(index, &mut self.unused)) {
-                    self.extract.found.push(location, place, &[figure]);
-                    record_selection(&mut self.reading.selected, true, 1);
-                    continue;
+            while let Some(mut index) = range.next() {
+                let mut known = if table.widths().index_at(index) == width { known.as_mut() } else { None };
+                if let Some(known) = &mut known {
+                    let end = table.widths().run_end(index..range.end.min(index + MAX_RUN));
+                    let unknown = known.read(index..end, &mut self.extract.found);
+                    record_selection(&mut self.reading.selected, true, unknown - index);
+                    (index, range.start) = (unknown, end.min(unknown + 1));
+                    if unknown == end {
+                        continue;
+                    }
                 }
+                let location = table.place(index);
                 let Some(mut row) = sheet.next_row_of(table.cells(index), location) else { continue };
                 match (self.process_row(&mut row, location, None), known, &self.figures[..]) {
                     (RowOutcome::Rejected(..), ..) => return false,
@@ -260,6 +269,7 @@ impl<'a> TableReader<'a> {
             }
         }
         record_selection(&mut self.reading.selected, false, data.end.saturating_sub(next));
+        shared.stations = known.map(|known| (station_rules, known.finish(&mut self.unused)));
         true
     }
 
@@ -341,7 +351,7 @@ impl<'a> TableReader<'a> {
                 for (figure, reason) in pending.into_iter().flatten() {
                     self.extract.pending.push((location, place, figure, reason));
                 }
-                if columns.groups.is_empty() {
+                if columns.groups.is_empty() && !self.unused.is_empty() {
                     assess_unused(self.context, texts, &mut self.unused, ReadRow { row, place, figures });
                 }
                 RowOutcome::Counted(place)
@@ -365,11 +375,11 @@ impl<'a> TableReader<'a> {
     pub(crate) fn finish(self, sheet: &Sheet) -> (SourceRows, Extract) {
         let Self { columns, unused, mut reading, extract, .. } = self;
         reading.rows = extract.found.rows + (extract.rejected.len() + reading.protocols.len()) as u64;
+        let has_other_figures = unused.has_figures() || !columns.not_votes.is_empty();
         reading.unused = Some(unused.columns(sheet));
         let (source_file, choice_column) = (reading.source_file, columns.groups.first().map(|group| group.choice[0]));
-        let used = BTreeSet::from_iter(columns.used());
-        let has_other_columns = (0..sheet.headers().len()).any(|column| !used.contains(&column));
-        (reading, Extract { source_file, has_other_columns, columns: columns.place, choice_column, ..extract })
+
+        (reading, Extract { source_file, has_other_figures, columns: columns.place, choice_column, ..extract })
     }
 }
 

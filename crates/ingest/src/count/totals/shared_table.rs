@@ -7,9 +7,10 @@ use saylau_sources::coded::CodedFile;
 use saylau_sources::row_rules::Cells;
 use saylau_sources::sheet::{RowPlace, Sheet, text};
 
+use super::code_cache::CodeMap;
 use super::columns::TotalsColumns;
 use super::rows::matches_any_pattern;
-use crate::count::row_set::RowSet;
+use crate::count::row_set::{RowSet, runs};
 
 /// A column, and the patterns that its cell is compared with.
 type Rule = (usize, Vec<String>);
@@ -20,6 +21,18 @@ type Reading = (usize, Cells, Vec<Rule>);
 /// The text of each code of a column; `None` if it alone makes no row.
 type Texts = Vec<Option<String>>;
 
+/// What decides the name of a row's station, and whether a row with those cells can count.
+#[derive(PartialEq, Eq)]
+pub(super) struct StationRules(Vec<usize>, Cells, [Vec<Rule>; 3]);
+
+impl StationRules {
+    pub(super) fn new(TotalsColumns { place, keep, drop, total, .. }: &TotalsColumns, form: Cells) -> Self {
+        let own =
+            |rules: &Vec<Rule>| rules.iter().filter(|(column, _)| place.station.contains(column)).cloned().collect();
+        Self(place.station.clone(), form, [keep, drop, total].map(own))
+    }
+}
+
 /// A dictionary-encoded table with its indices.
 pub(super) struct SharedTable {
     pub file: Arc<CodedFile>,
@@ -29,11 +42,19 @@ pub(super) struct SharedTable {
     texts: Vec<((usize, Cells), Texts)>,
     /// The rows that concern every source with this reading.
     common_rows: Vec<(Reading, RowSet)>,
+    /// The stations that the last source has counted.
+    pub stations: Option<(StationRules, CodeMap)>,
 }
 
 impl SharedTable {
     pub(super) fn new(file: Arc<CodedFile>) -> Self {
-        Self { file, rows_by_code: BTreeMap::new(), texts: Vec::new(), common_rows: Vec::new() }
+        Self { file, rows_by_code: BTreeMap::new(), texts: Vec::new(), common_rows: Vec::new(), stations: None }
+    }
+
+    /// Returns the stations of the last source, if it had these rules and its stations are all in the cells of the rows.
+    pub(super) fn take_stations(&mut self, rules: &StationRules) -> Option<CodeMap> {
+        let is_coded = rules.0.iter().all(|column| *column < self.file.rows.columns().len());
+        self.stations.take().filter(|(own, _)| is_coded && own == rules).map(|(_, stations)| stations)
     }
 
     /// Returns the rows that a source must read, or `None` if it must read all. The others are well-formed rows that it
@@ -53,11 +74,14 @@ impl SharedTable {
             return None;
         }
         let common = self.common_rows.iter().position(|(known, _)| *known == reading).unwrap_or_else(|| {
-            let mut sets = vec![RowSet::from_iter((0..rows.len()).filter(|row| rows.widths().index_at(*row) != width))];
+            let select = |codes, is_wanted: &dyn Fn(usize) -> bool| {
+                runs(codes, 0..rows.len()).filter(|(_, code)| is_wanted(*code)).map(|(rows, _)| rows).collect()
+            };
+            let mut sets: Vec<RowSet> = vec![select(rows.widths(), &|cells| cells != width)];
             for rule in &reading.2 {
                 let (matching, codes) =
                     (self.matching_codes(sheet, rule, (form, joins_lines)), &rows.columns()[rule.0].1);
-                sets.push((0..rows.len()).filter(|row| matching[codes.index_at(*row)]).collect());
+                sets.push(select(codes, &|code| matching[code]));
             }
             self.common_rows.push((reading, RowSet::union(&sets)));
             self.common_rows.len() - 1
@@ -66,7 +90,7 @@ impl SharedTable {
         let by_code = self.rows_by_code.entry(keep.0).or_insert_with(|| {
             let (dictionary, codes) = &rows.columns()[keep.0];
             let mut by_code = vec![RowSet::default(); dictionary.count()];
-            (0..rows.len()).for_each(|row| by_code[codes.index_at(row)].push(row));
+            runs(codes, 0..rows.len()).for_each(|(rows, code)| by_code[code].push_range(rows));
             by_code
         });
         let own = by_code.iter().zip(kept).filter(|(_, is_kept)| *is_kept).map(|(rows, _)| rows);

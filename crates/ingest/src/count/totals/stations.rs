@@ -5,7 +5,9 @@ use std::cell::OnceCell;
 use std::collections::{BTreeMap, BTreeSet};
 
 use rustc_hash::{FxHashMap, FxHashSet};
+use saylau_i18n::msg;
 use saylau_manifest::{Description, Layout, Purpose, Rank, SourceSettings, Version, VersionSource};
+use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::{Bytes, ReadFile};
 use saylau_sources::reason::Reason;
 use saylau_sources::sheet::{RowPlace, Sheet};
@@ -44,7 +46,7 @@ pub(super) fn build(
     files: &[ReadFile],
     Extracts { texts, extracts }: Extracts,
     readings: &mut [SourceRows],
-) {
+) -> Result<(), Error> {
     let mut groups: BTreeMap<SourceGroup, Vec<Vec<StationRun>>> = BTreeMap::new();
     let mut readers = Vec::new();
     for figures in extracts {
@@ -79,8 +81,19 @@ pub(super) fn build(
     let rejected = stations.rejected;
     for reader in &readers {
         let reading = &mut readings[reader.figures.source_file];
-        if reading.rejected.is_empty() {
-            reader.compare_totals(reading);
+        match reading.rejected.first() {
+            None => reader.compare_totals(reading),
+            Some(first) if has_too_many_rejected(scope, reading) => {
+                let message = msg!(
+                    "too-many-rows-set-aside",
+                    most = MAX_REJECTED,
+                    line = first.origin.place.line,
+                    code = first.code.to_string()
+                );
+                return Err(Error::new(ErrorKind::Setting, inputs.path(reading.source_file), message)
+                    .help(msg!("hint-check-duplicates")));
+            }
+            Some(_) => {}
         }
     }
     for row in rejected {
@@ -89,6 +102,7 @@ pub(super) fn build(
     for reader in readers.iter().filter(|reader| !reader.figures.pending.is_empty()) {
         reader.add_unreadable_cells(&mut readings[reader.figures.source_file]);
     }
+    Ok(())
 }
 
 /// The rows extracted for one source file, with the settings and interner needed to interpret them.
@@ -195,6 +209,9 @@ impl SourceFileReader<'_> {
 
     /// Rejects one row and reports a finding for the contest and station in `place`.
     fn reject(&self, reading: &mut SourceRows, row: RowPlace, place: PlaceKey, reason: &Reason) {
+        if has_too_many_rejected(self.scope, reading) {
+            return;
+        }
         let open =
             || Sheet::open_with_rules(self.bytes?, self.source.shape(), &self.source.rules, self.scope.file).ok();
         let location = if let Some(sheet) = self.sheet.get_or_init(|| open().map(Box::new)) {
@@ -352,7 +369,7 @@ impl StationAssembler<'_, '_> {
             if description.checks_gaps {
                 gaps.add(reader, &self.builder, &located, &accounts);
             }
-            if reader.figures.has_other_columns {
+            if reader.figures.has_other_figures {
                 self.readings[origin.source_file].station_rows.push(station_rows(
                     &self.builder,
                     &located,
@@ -558,4 +575,12 @@ fn station_rows(
     let mut lines: Vec<u64> = rows.map(|(_, row)| row.place.line).collect();
     lines.dedup();
     StationRows { station: located.station.clone(), lines, ballots: votes + invalid }
+}
+
+/// The most rows of a table that can be set aside. Each has a finding, which takes several kilobytes in a result.
+const MAX_REJECTED: usize = 100_000;
+
+/// Returns `true` if a table has too many rows set aside to be counted. Earlier releases had no limit.
+fn has_too_many_rejected(scope: &Scope, reading: &SourceRows) -> bool {
+    reading.rejected.len() > MAX_REJECTED && scope.file.release.is_none()
 }

@@ -8,7 +8,8 @@ use std::ops::Range;
 use super::table::{Key, Sums};
 use super::walk::{Number, plain_weight};
 use super::{Grouper, Grouping};
-use crate::ballots::view::{Bounds, Cell, View};
+use crate::ballots::bitmap::parse_two_digits;
+use crate::ballots::view::{Bounds, Cell, View, WIDTH};
 
 /// A run of rows that all have `width` cells, where `width` is at least two.
 #[derive(Clone, Copy)]
@@ -28,6 +29,10 @@ impl<'w> Rows<'w> {
 
     pub(super) fn first(self, rows: usize) -> Self {
         Self { separators: &self.separators[..=rows * self.width], ..self }
+    }
+
+    fn skip(self, rows: usize) -> Self {
+        Self { separators: &self.separators[rows * self.width..], ..self }
     }
 
     /// Returns, for each row, a single cell that spans the given adjacent columns.
@@ -82,16 +87,23 @@ impl Grouper<'_, '_> {
     fn mark_numbers(&mut self, rows: Rows, column: usize, ranks: &mut [u64]) -> usize {
         // A number in the series of a regular number is also regular, and has the same pattern.
         let mut is_series_regular = false;
-        for (at, (cell, rank)) in rows.column(column).zip(ranks).enumerate() {
+        let (mut cells, mut at) = (rows.column(column), 0);
+        while let Some(cell) = cells.next() {
             let number = cell.unquoted();
-            *rank = Number::Cell(number).rank();
+            ranks[at] = Number::Cell(number).rank();
             if !(is_series_regular && self.marker.try_mark(0, number)) {
                 if !number.is_simple_id() {
                     return at;
                 }
                 self.summary.add_number(number.text());
                 is_series_regular = self.marker.mark_cell(0, number);
+            } else if self.marker.is_consecutive() {
+                let following = count_following(cell, rows.skip(at + 1), column, &mut ranks[at..]);
+                self.marker.mark_following(following as u64);
+                at += following;
+                cells = rows.skip(at + 1).column(column);
             }
+            at += 1;
         }
         rows.len()
     }
@@ -104,4 +116,39 @@ impl Grouper<'_, '_> {
             table.add(Key::from_cell(input, cell), block | cell.start() as u64, sums);
         }
     }
+}
+
+/// The two digits of each number below 100, as a file has them.
+static PAIRS: [[u8; 2]; 100] = {
+    let (mut pairs, mut number) = ([[0; 2]; 100], 0_u8);
+    while number < 100 {
+        pairs[number as usize] = [b'0' + number / 10, b'0' + number % 10];
+        number += 1;
+    }
+    pairs
+};
+
+/// Returns how many rows count on from `previous` in its last two digits. Sets their `ranks`, which begin with its own.
+#[inline(never)]
+fn count_following(previous: Cell, rows: Rows, column: usize, ranks: &mut [u64]) -> usize {
+    let (length, (high, low)) = (previous.length(), previous.tail());
+    let (Some(last), [rank, ranks @ ..], 1..=WIDTH) = (parse_two_digits(previous.unquoted()), ranks, length) else {
+        return 0;
+    };
+    // The digits are the last bytes of the cell, or those before its quote.
+    let shift = if previous.unquoted().length() < length { 40 } else { 48 };
+    let mask = u128::MAX << (8 * (WIDTH - length));
+    #[expect(clippy::cast_possible_truncation, reason = "takes the halves of a number")]
+    let (high_mask, low_mask, pairs) = (mask as u64, (mask >> 64) as u64, &PAIRS[last as usize + 1..]);
+    let (stem, stem_rank, mut count) = (low & !(0xffff << shift), *rank & !0xffff, 0);
+    for ((cell, pair), rank) in rows.column(column).zip(pairs).zip(ranks) {
+        let (own_high, own_low) = cell.tail();
+        let expected = stem | u64::from(u16::from_le_bytes(*pair)) << shift;
+        if (own_high ^ high) & high_mask | (own_low ^ expected) & low_mask != 0 || cell.length() != length {
+            break;
+        }
+        *rank = stem_rank | u64::from(u16::from_be_bytes(*pair));
+        count = usize::wrapping_add(count, 1);
+    }
+    count
 }

@@ -139,7 +139,11 @@ impl Entry {
     #[inline(always)]
     fn add(&mut self, other: Sums) {
         let Sums { rows, units, lowest } = &mut self.sums;
-        (*rows, *units, *lowest) = (*rows + other.rows, *units + other.units, other.lowest.min(*lowest));
+        // No file is long enough to overflow a sum of weights with six digits.
+        (*rows, *units) = (rows.wrapping_add(other.rows), units.wrapping_add(other.units));
+        if other.lowest < *lowest {
+            *lowest = other.lowest;
+        }
     }
 }
 

@@ -2,7 +2,7 @@
 //!
 //! A result lists each row that is skipped, set aside or repeated. If there may be such a row, the groups are not used.
 
-use saylau_sources::ballots::groups::{Grouping, MAX_PATTERNS, Summary};
+use saylau_sources::ballots::groups::MAX_PATTERNS;
 use saylau_sources::error::Error;
 use saylau_sources::folder::Bytes;
 use saylau_sources::form::{Form, Keep};
@@ -11,6 +11,7 @@ use super::counter::{CvrCounter, Pass, require_named_contests};
 use super::numbers::{NumberFilter, NumberRetention};
 use crate::count::Input;
 use crate::count::files::are_independent;
+use crate::count::grouped::{GroupRows, Grouped};
 use crate::count::inputs::{InputFile, Inputs};
 use crate::count::readers::source_rows::Counted;
 use crate::count::scope::Scope;
@@ -33,11 +34,11 @@ pub(super) fn count(
                 files.known_groups(&folder.input(path)?, opening).filter(|(pass, _)| !pass.groups.has_repeats());
             let Some((form, (grouped, input))) = settings.ballots.form.as_ref().zip(known) else { return Ok(None) };
             let file = &grouped.files[input];
-            let (groups, rows) = grouped.groups.of(input);
-            if !fits(form, &file.grouping, grouped.groups.summary(input), groups.iter().map(|group| group.rows).sum()) {
+            let GroupRows { groups, text: rows, .. } = &grouped.rows[input];
+            if !fits(form, &grouped, input) {
                 return Ok(None);
             }
-            let (content, read_as) = ([&file.head.content[..], &rows].concat(), file.head.read_as.clone());
+            let (content, read_as) = ([&file.head.content[..], rows].concat(), file.head.read_as.clone());
             let table = Bytes { path: path.clone(), content, read_as, ..Bytes::default() };
             let numbers = NumberFilter::new(NumberRetention::Distinct, 0);
             let mut counter = CvrCounter::new(
@@ -47,7 +48,7 @@ pub(super) fn count(
                 &[source_file],
                 Pass { numbers, digests: grouped.digests, options },
             )?;
-            if !read_groups(&table, (&file.grouping, &groups), form, &mut counter)? {
+            if !read_groups(&table, (&file.grouping, groups), form, &mut counter)? {
                 return Ok(None);
             }
             let (readings, contests) = counter.finish(false);
@@ -62,8 +63,11 @@ pub(super) fn count(
     Ok(are_independent(&passes).then_some(all))
 }
 
-/// Returns `true` if the cells that the groups of a file lack cannot change how `form` reads any of its `rows`.
-fn fits(form: &Form, grouping: &Grouping, summary: &Summary, rows: u64) -> bool {
+/// Returns `true` if the cells that the groups of a file lack cannot change how `form` reads any of its rows.
+fn fits(form: &Form, grouped: &Grouped, input: usize) -> bool {
+    let (grouping, summary) = (&grouped.files[input].grouping, grouped.groups.summary(input));
+    let rows: u64 = grouped.rows[input].groups.iter().map(|group| group.rows).sum();
+    let has_times = |column: usize| grouped.groups.days(input, column).map(|(_, rows)| rows).sum::<u64>() == rows;
     let voter = if summary.voters == rows { grouping.voter.map(|voter| voter.column) } else { None };
     let is_number = |pattern: &Vec<u8>| {
         pattern.is_ascii() && !pattern.contains(&b'"') && !may_label_total(&String::from_utf8_lossy(pattern))
@@ -72,7 +76,7 @@ fn fits(form: &Form, grouping: &Grouping, summary: &Summary, rows: u64) -> bool 
         && form.header_rows == 1
         && form.skip_rows as u64 + 1 == grouping.header_rows
         && form.keep != Some(Keep::Together)
-        && grouping.left_out == voter.as_slice()
+        && grouping.left_out.iter().all(|column| Some(*column) == voter || has_times(*column))
         && form.voter.iter().all(|column| Some(column.0) == voter)
         && grouping.weight.is_none_or(|column| form.weight.is_some_and(|weight| weight.column.0 == column))
         && summary.patterns.len() < MAX_PATTERNS
