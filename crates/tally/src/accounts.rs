@@ -29,21 +29,25 @@ impl Accounts {
     }
 
     /// Returns `true` if the map contains no accounts.
+    #[inline]
     pub fn is_empty(&self) -> bool {
         self.present == 0
     }
 
     /// Returns `true` if the map contains `account`.
+    #[inline]
     pub fn contains_key(&self, account: &Account) -> bool {
         self.present >> (*account as usize) & 1 == 1
     }
 
     /// Returns the figure for `account`, if any.
+    #[inline]
     pub fn get(&self, account: &Account) -> Option<&Figure> {
         self.contains_key(account).then(|| &self.figures[self.index(*account)])
     }
 
     /// Returns the index of `account` in `figures`, which is the number of present accounts that precede it.
+    #[inline]
     fn index(&self, account: Account) -> usize {
         (self.present & ((1 << account as usize) - 1)).count_ones() as usize
     }
@@ -112,6 +116,7 @@ impl Accounts {
     }
 
     /// Returns an iterator over the figures.
+    #[inline]
     pub fn values(&self) -> impl Iterator<Item = &Figure> + Clone {
         self.figures.iter()
     }

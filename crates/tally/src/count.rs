@@ -162,11 +162,13 @@ impl Count {
     /// # Errors
     ///
     /// Returns an error if the total overflows.
+    #[inline]
     pub fn votes_cast(&self) -> Result<u64, Overflow> {
         self.votes.iter().try_fold(0, |sum, votes| checked_sum(sum, *votes))
     }
 
     /// Returns the sum of `account`, or `None` if the count has no stations or any station did not report the account.
+    #[inline]
     pub fn account(&self, account: Account) -> Option<u64> {
         let figure = self.accounts.get(&account)?;
         (figure.stations == self.stations && self.stations > 0).then_some(figure.sum)
@@ -250,6 +252,7 @@ fn add_to(sums: &mut BTreeMap<Id, Count>, key: &Id, count: &Count) -> Result<(),
     }
 }
 
+#[inline]
 fn checked_sum(a: u64, b: u64) -> Result<u64, Overflow> {
     a.checked_add(b).ok_or(Overflow)
 }

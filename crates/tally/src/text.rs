@@ -170,6 +170,7 @@ impl Id {
     }
 
     /// Returns the identifier as a string slice.
+    #[inline]
     pub fn as_str(&self) -> &str {
         &self.0
     }
@@ -182,6 +183,7 @@ impl fmt::Display for Id {
 }
 
 impl AsRef<str> for Id {
+    #[inline]
     fn as_ref(&self) -> &str {
         &self.0
     }

@@ -20,6 +20,9 @@ use super::readers::source_rows::Counted;
 /// Files up to this many bytes are read whole, and their text is remembered.
 pub(crate) const SMALL_FILE_BYTES: u64 = 2 << 20;
 
+/// A table with more rows is not remembered once it has been counted.
+const MAX_KEPT_ROWS: usize = 4 << 20;
+
 /// Whether the SHA-256 digests of the files are needed. Computing them is a quarter of the work.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Digests {
@@ -81,6 +84,11 @@ impl Files {
     /// Returns the rows of a table if they have been read.
     pub(crate) fn known_table(&self, path: &InputPath, opening: &OpenSettings) -> Option<Arc<CodedFile>> {
         lock(&self.tables).get(&(key(path, opening), opening.delimiter)).cloned()
+    }
+
+    /// Forgets the largest tables, to leave their memory to the stations. A further count reads them again.
+    pub(crate) fn forget_large_tables(&self) {
+        lock(&self.tables).retain(|_, table| table.rows.len() <= MAX_KEPT_ROWS);
     }
 
     /// Reads the first `width` columns of a table.

@@ -308,7 +308,7 @@ fn follow(contest: &mut Contest, first: &Contest, named: Finder) {
 pub(crate) fn distinct<'p>(part: &'p Part, column: &'p Column) -> Vec<(&'p str, usize)> {
     let mut is_seen = vec![false; column.values.len()];
     let mut first = Vec::new();
-    column.runs(&part.rows).for_each(|(rows, code)| {
+    column.for_each_code(&part.rows, |rows, code| {
         if !std::mem::replace(&mut is_seen[code], true) {
             first.push((column.values[code].as_str(), rows.start));
         }

@@ -328,7 +328,7 @@ fn check_last_line(table: &Table, asker: &mut Asker) {
     // Among figures as short, one begins another by chance.
     let is_usual = is_figure && above().any(|row| digits(row) == cell.len());
     if !is_total && ((begins_another && !is_usual) || (is_figure && is_short())) {
-        let place = table.rows.lines.iter().next_back().map_or_else(|| head.name.clone(), |line| head.at(line));
+        let place = table.rows.lines.last().map_or_else(|| head.name.clone(), |line| head.at(line));
         let text = msg!("ask-truncated-file", cell);
         let advice = Answer::advice(msg!("hint-get-complete-file"));
         asker.doubt(

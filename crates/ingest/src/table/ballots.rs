@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_sources::ballots::groups::{Grouping, Groups, MAX_PATTERNS, Summary, VoterColumn, pattern, plain_weight};
-use saylau_sources::coded::Ints;
+use saylau_sources::coded::LineNumbers;
 use saylau_sources::error::Error;
 use saylau_sources::folder::Bytes;
 use saylau_sources::form::{self, Weight};
@@ -50,7 +50,11 @@ pub(crate) fn read(tables: &mut [Table], files: &Files, options: &Options) -> Re
         let grouping = &grouped.files[input].grouping;
         let apart: Vec<usize> = grouping.left_out.iter().copied().chain(grouping.number).collect();
         table.dropped.clear();
-        table.set_rows(Rows { counts: counts.into_iter().collect(), lines: Ints::default(), ..Rows::new(coded, 0) });
+        table.set_rows(Rows {
+            counts: counts.into_iter().collect(),
+            lines: LineNumbers::default(),
+            ..Rows::new(coded, 0)
+        });
         table.lowest = lowest;
         table.apply_filters();
         mark_notes(table, &apart)?;

@@ -12,7 +12,6 @@ pub(crate) mod stored;
 pub(crate) mod trailer;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
-use std::ops::Range;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
 
 use rayon::prelude::*;
@@ -386,15 +385,11 @@ impl Table {
         self.frequencies[column].get_or_init(|| {
             let cells = &self.rows.columns[column];
             let mut rows = vec![0; cells.values.len()];
-            // Only groups of ballots stand for several rows.
-            let count = |run: Range<usize>| {
-                if self.rows.lines.is_empty() {
-                    run.map(|row| self.rows.counts.at(row)).sum()
-                } else {
-                    run.len() as u64
-                }
-            };
-            cells.runs(&self.counted).for_each(|(run, code)| rows[code] += count(run));
+            if self.rows.lines.is_empty() {
+                self.counted.iter().for_each(|group| rows[cells.code(group)] += self.rows.counts.at(group));
+            } else {
+                cells.for_each_code(&self.counted, |run, code| rows[code] += run.len() as u64);
+            }
             rows
         })
     }

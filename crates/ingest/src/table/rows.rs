@@ -4,7 +4,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
-use saylau_sources::coded::{CodedRows, Dictionary, Ints};
+use saylau_sources::coded::{CodedRows, Dictionary, Ints, LineNumbers};
 
 use super::head::clean;
 use crate::count::row_set::{RowSet, runs};
@@ -75,6 +75,18 @@ impl Column {
         runs(&self.codes, rows)
     }
 
+    /// Calls `visit` with each of `rows` and its code. The first run of each range is passed on at once.
+    #[inline]
+    pub(crate) fn for_each_code(&self, rows: &RowSet, mut visit: impl FnMut(Range<usize>, usize)) {
+        for rows in rows.ranges() {
+            let first = self.codes.run_end(rows.clone());
+            visit(rows.start..first, self.code(rows.start));
+            for row in first..rows.end {
+                visit(row..row.wrapping_add(1), self.code(row));
+            }
+        }
+    }
+
     pub(crate) fn fill_down(&mut self) {
         let mut above = 0;
         self.codes = (0..self.codes.len())
@@ -118,7 +130,7 @@ impl Column {
 pub(crate) struct Rows {
     pub columns: Vec<Column>,
     /// The line of each row; empty for groups of ballots.
-    pub lines: Ints,
+    pub lines: LineNumbers,
     /// The number of rows in the file that each represents.
     pub counts: Ints,
     /// The rows that have fewer cells than the header, or further filled ones, each with its number of cells.

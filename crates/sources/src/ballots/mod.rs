@@ -47,6 +47,7 @@ mod view;
 
 use std::fs::File;
 
+pub(crate) use self::scanner::prefetch;
 pub use error::Error;
 pub use settings::{Content, Input, Open, SEEN, Scanner, Settings};
 

@@ -97,7 +97,7 @@ struct Masks {
 
 /// Prefetches `slice[at]` into the cache, if it exists.
 #[inline(always)]
-pub(super) fn prefetch<T>(slice: &[T], at: usize) {
+pub(crate) fn prefetch<T>(slice: &[T], at: usize) {
     #[cfg(target_arch = "x86_64")]
     if let Some(element) = slice.get(at) {
         // SAFETY: a prefetch does not dereference its pointer, which in any case points to a live element.

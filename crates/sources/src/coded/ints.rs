@@ -3,6 +3,8 @@
 use std::ops::{BitAnd, BitOr, Range};
 use std::sync::Arc;
 
+use crate::ballots::prefetch;
+
 /// Every integer is loaded and stored as a whole word, so this many bytes follow the last.
 const WORD: usize = size_of::<u64>();
 
@@ -31,11 +33,13 @@ impl Ints {
     }
 
     /// Returns the number of integers.
+    #[inline]
     pub fn len(&self) -> usize {
         self.len
     }
 
     /// Returns `true` if there are no integers.
+    #[inline]
     pub fn is_empty(&self) -> bool {
         self.len == 0
     }
@@ -82,6 +86,7 @@ impl Ints {
     }
 
     /// Returns the integer at `index`, if there is one.
+    #[inline]
     pub fn get(&self, index: usize) -> Option<u64> {
         (index < self.len).then(|| self.at(index))
     }
@@ -91,14 +96,10 @@ impl Ints {
         (0..self.len).map(|index| self.at(index))
     }
 
-    /// Returns how many integers are less than `limit`. They must be sorted.
-    pub fn count_below(&self, limit: u64) -> usize {
-        let (mut low, mut high) = (0, self.len);
-        while low < high {
-            let middle = low.midpoint(high);
-            (low, high) = if self.at(middle) < limit { (middle + 1, high) } else { (low, middle) };
-        }
-        low
+    /// Starts to load the integer at `index` into the processor's cache.
+    #[inline]
+    pub(super) fn prefetch(&self, index: usize) {
+        prefetch(&self.bytes, index.wrapping_mul(self.stride).wrapping_add(self.start));
     }
 
     /// Returns the vector without its first `count` integers.
@@ -191,12 +192,5 @@ mod tests {
             assert!(ints.iter().eq(expected.iter().copied()));
             assert!(ints.skip(2).iter().eq(expected[2..].iter().copied()));
         }
-    }
-
-    #[test]
-    fn searches_sorted_values() {
-        let ints: Ints = (0..10_000).map(|value| value / 2 * 3).collect();
-        assert_eq!([0, 1, 3, 4, u64::MAX].map(|limit| ints.count_below(limit)), [0, 2, 2, 4, 10_000]);
-        assert_eq!((ints.get(9999), ints.get(10_000)), (Some(14_997), None));
     }
 }

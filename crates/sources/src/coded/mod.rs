@@ -4,6 +4,7 @@
 mod block;
 mod dictionary;
 mod ints;
+mod line_numbers;
 
 use std::io::{self, Read};
 
@@ -18,6 +19,7 @@ use crate::sheet::RowPlace;
 
 pub use self::dictionary::Dictionary;
 pub use self::ints::Ints;
+pub use self::line_numbers::LineNumbers;
 
 /// The size in bytes of a block of text.
 pub const BLOCK_BYTES: usize = 256 << 10;
@@ -28,8 +30,9 @@ const PARALLEL_BLOCKS: usize = 8;
 #[derive(Default)]
 pub struct CodedRows {
     columns: Vec<(Dictionary, Ints)>,
-    /// The line, the offset, the length and the number of cells of each row.
-    places: [Ints; 4],
+    lines: LineNumbers,
+    /// The offset, the length and the number of cells of each row.
+    places: [Ints; 3],
     overlong: Vec<usize>,
     /// The text of the first block.
     beginning: Vec<u8>,
@@ -86,14 +89,10 @@ impl CodedRows {
         (self.end.line, self.end.end) = (before.line + block.line_ends, before.end + block.text.len());
         let rows = self.len();
         self.overlong.extend(block.overlong.iter().map(|row| rows + row));
-        for ((all, own), offset) in
-            self.places.iter_mut().zip(&mut block.places).zip([before.line, before.end as u64, 0, 0])
-        {
-            for value in &mut *own {
-                *value = value.wrapping_add(offset);
-            }
-            all.extend_from_slice(own);
-        }
+        let [lines, places @ ..] = &mut block.places;
+        self.lines.append(lines, before.line);
+        places[0].iter_mut().for_each(|start| *start = start.wrapping_add(before.end as u64));
+        self.places.iter_mut().zip(places).for_each(|(all, own)| all.extend_from_slice(own));
         for ((cells, all), BlockColumn { dictionary, codes, in_table }) in
             self.columns.iter_mut().zip(&mut block.columns)
         {
@@ -121,18 +120,19 @@ impl CodedRows {
     }
 
     /// Returns the line on which each row starts.
-    pub fn lines(&self) -> &Ints {
-        &self.places[0]
+    pub fn lines(&self) -> &LineNumbers {
+        &self.lines
     }
 
     /// Returns the offset of each row.
     pub fn starts(&self) -> &Ints {
-        &self.places[1]
+        &self.places[0]
     }
 
     /// Returns the number of cells in each row.
+    #[inline]
     pub fn widths(&self) -> &Ints {
-        &self.places[3]
+        &self.places[2]
     }
 
     /// Returns the rows that have a filled cell after the last column, in order.
@@ -143,9 +143,15 @@ impl CodedRows {
     /// Returns where a row is in the text.
     #[inline]
     pub fn place(&self, row: usize) -> RowPlace {
-        let [lines, starts, lengths, _] = &self.places;
+        let [starts, lengths, _] = &self.places;
         let start = starts.index_at(row);
-        RowPlace { line: lines.at(row), start, end: start + lengths.index_at(row) }
+        RowPlace { line: self.lines.at(row), start, end: start + lengths.index_at(row) }
+    }
+
+    /// Starts to load a row into the processor's cache.
+    #[inline]
+    pub fn prefetch(&self, row: usize) {
+        self.columns.iter().map(|(_, codes)| codes).chain(&self.places).for_each(|ints| ints.prefetch(row));
     }
 
     /// Returns the cells of a row. Those after the last column are empty.

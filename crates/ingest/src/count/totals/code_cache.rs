@@ -114,12 +114,7 @@ impl<'t> CodeCache<'t> {
     /// Adds `rows` to `found` for as long as all of their codes are cached. Returns the first that was not added.
     pub(super) fn read(&mut self, Range { mut start, end }: Range<usize>, found: &mut PackedRows) -> usize {
         while start < end {
-            let [Some(contest), Some(constituency), Some(region), Some(station)] =
-                self.places.each_ref().map(|map| map.get(start))
-            else {
-                break;
-            };
-            let place = PlaceKey { contest, constituency, region, station, version: 0 };
+            let Some(place) = self.place(start) else { break };
             for row in start..self.places.iter().rfold(end, |end, map| map.columns.run_end(start..end)) {
                 let Some(figure) = self.figure(row) else { return row };
                 found.push(self.table.place(row), place, &[figure]);
@@ -127,6 +122,13 @@ impl<'t> CodeCache<'t> {
             }
         }
         start
+    }
+
+    #[inline]
+    fn place(&self, row: usize) -> Option<PlaceKey> {
+        let [contest, constituency, region, station] = &self.places;
+        let (contest, constituency, region) = (contest.get(row)?, constituency.get(row)?, region.get(row)?);
+        Some(PlaceKey { contest, constituency, region, station: station.get(row)?, version: 0 })
     }
 
     /// Returns the figure of a row and counts its other cells, if all are cached.

@@ -72,7 +72,27 @@ impl Totals {
         files: &[ReadFile],
         readings: &mut [SourceRows],
     ) -> Result<(), Error> {
-        stations::build(scope, inputs, files, Extracts { texts: &self.texts, extracts: &self.extracts }, readings)?;
+        let contest = |extract: &Extract| {
+            rows::fixed_contest(&scope.settings.sources[inputs.source_files[extract.source_file].source])
+        };
+        let (mut extracts, mut batch) = (self.extracts, Vec::<Extract>::new());
+        let are_apart = extracts.iter().all(|extract| contest(extract).is_some());
+        extracts.sort_by_key(|extract| are_apart.then(|| contest(extract)));
+        // The rows of large contests are freed one by one, so that the next contest's stations take their memory.
+        let mut rows = 0;
+        for extract in extracts {
+            if are_apart
+                && rows > (4 * self.texts.count()).max(scope.settings.contests.len()) as u64
+                && batch.last().map(contest) != Some(contest(&extract))
+            {
+                stations::build(scope, inputs, files, Extracts { texts: &self.texts, extracts: &batch }, readings)?;
+                (batch, rows) = (Vec::new(), 0);
+            }
+            rows += extract.found.rows;
+            batch.push(extract);
+        }
+        stations::build(scope, inputs, files, Extracts { texts: &self.texts, extracts: &batch }, readings)?;
+        drop(batch);
         let mut strict = readings.iter_mut().filter_map(|reading| reading.extract.take()).map(|extract| *extract);
         let Some((first, mut texts)) = strict.next() else { return Ok(()) };
         let mut extracts = vec![first];
@@ -104,6 +124,7 @@ pub(crate) fn read(input: Input, file: &ElectionFile, settings: &Settings, input
             totals.readings.push((source_file, read, reading));
         }
     }
+    input.files.forget_large_tables();
     Ok(totals)
 }
 

@@ -239,7 +239,12 @@ impl<'a> TableReader<'a> {
         let station_rules = StationRules::new(&self.columns, source.rules.cells);
         let (mut known, mut next) =
             (CodeCache::new(&self.columns, table, shared.take_stations(&station_rules)), data.start);
-        for range in own.as_ref().map_or(std::slice::from_ref(&data), |own| own.ranges()) {
+        let ranges = own.as_ref().map_or(std::slice::from_ref(&data), |own| own.ranges());
+        for (number, range) in ranges.iter().enumerate() {
+            // The rows of one contest are often far apart.
+            if let Some(later) = ranges.get(number + 4) {
+                table.prefetch(later.start);
+            }
             let mut range = range.start.max(data.start)..range.end.min(data.end);
             if range.is_empty() {
                 continue;

@@ -6,16 +6,16 @@
 use std::ops::Range;
 
 use super::table::{Key, Sums};
-use super::walk::{Number, plain_weight};
+use super::walk::{MAX_WEIGHT_DIGITS, Number};
 use super::{Grouper, Grouping};
-use crate::ballots::bitmap::parse_two_digits;
+use crate::ballots::bitmap::{parse_trailing_digits, parse_two_digits};
 use crate::ballots::view::{Bounds, Cell, View, WIDTH};
 
 /// A run of rows that all have `width` cells, where `width` is at least two.
 #[derive(Clone, Copy)]
 pub(super) struct Rows<'w> {
     pub view: View<'w>,
-    /// The separator positions, starting with the one before the first row.
+    /// The separator positions, starting with the one before the first row. A row of any positions follows the last.
     pub separators: &'w [u16],
     pub width: usize,
     /// Whether any row ends with a carriage return.
@@ -24,11 +24,11 @@ pub(super) struct Rows<'w> {
 
 impl<'w> Rows<'w> {
     pub(super) fn len(self) -> usize {
-        self.separators.len() / self.width
+        self.separators.len() / self.width - 1
     }
 
     pub(super) fn first(self, rows: usize) -> Self {
-        Self { separators: &self.separators[..=rows * self.width], ..self }
+        Self { separators: &self.separators[..(rows + 1) * self.width], ..self }
     }
 
     fn skip(self, rows: usize) -> Self {
@@ -38,17 +38,15 @@ impl<'w> Rows<'w> {
     /// Returns, for each row, a single cell that spans the given adjacent columns.
     #[inline(always)]
     pub(super) fn cells(self, Range { start, end }: Range<usize>) -> impl Iterator<Item = Cell<'w>> {
-        let Self { view, mut separators, width, has_returns } = self;
-        assert!(start < end && end <= width);
+        let Self { view, separators, width, has_returns } = self;
         let may_end_in_cr = has_returns && end == width;
-        std::iter::from_fn(move || {
-            let row = separators.get(..=width)?;
-            separators = &separators[width..];
-            let (before, mut after) = (row[start], row[end]);
+        let positions = |column: usize| separators[column..][..separators.len() - width].chunks_exact(width);
+        positions(start).zip(positions(end)).map(move |(before, after)| {
+            let (before, mut after) = (before[0], after[0]);
             if may_end_in_cr {
-                after -= u16::from(view.byte(after - 1) == b'\r');
+                after = after.wrapping_sub(u16::from(view.byte(after.wrapping_sub(1)) == b'\r'));
             }
-            Some(view.cell(Bounds { before, after }))
+            view.cell(Bounds { before, after })
         })
     }
 
@@ -64,7 +62,8 @@ impl Grouper<'_, '_> {
         let (mut ranks, mut weights) = (std::mem::take(&mut self.ranks), std::mem::take(&mut self.weights));
         if let Some(weight) = grouping.weight {
             weights.clear();
-            weights.extend(rows.column(weight).map_while(|cell| plain_weight(cell.text())));
+            weights.extend(rows.column(weight).map(weight_in));
+            weights.truncate(weights.iter().position(|weight| *weight == u32::MAX).unwrap_or(usize::MAX));
             rows = rows.first(weights.len());
         }
         ranks.resize(rows.len(), u64::MAX);
@@ -151,4 +150,15 @@ fn count_following(previous: Cell, rows: Rows, column: usize, ranks: &mut [u64])
         count = usize::wrapping_add(count, 1);
     }
     count
+}
+
+/// Like [`plain_weight`](super::plain_weight), without a branch for each digit. Any other cell gives `u32::MAX`.
+#[inline(always)]
+fn weight_in(cell: Cell) -> u32 {
+    let weight = if (1..=MAX_WEIGHT_DIGITS).contains(&cell.length()) {
+        parse_trailing_digits(cell, cell.length())
+    } else {
+        None
+    };
+    weight.and_then(|weight| weight.try_into().ok()).unwrap_or(u32::MAX)
 }

@@ -24,11 +24,14 @@ const PLACEHOLDER: &[u8] = b"0";
 /// The text that replaces a plain weight.
 const UNIT: &[u8] = b"1";
 
-/// Parses a weight of up to six digits, which is valid with any number of decimals that a weight may have.
+/// A weight with up to this many digits is valid with any number of decimals that a weight may have.
+pub(super) const MAX_WEIGHT_DIGITS: usize = 6;
+
+/// Parses a weight of up to six digits.
 #[inline]
 pub fn plain_weight(cell: &[u8]) -> Option<u32> {
     let digit = |weight: u32, byte: &u8| byte.is_ascii_digit().then(|| 10 * weight + u32::from(byte - b'0'));
-    if (1..=6).contains(&cell.len()) { cell.iter().try_fold(0, digit) } else { None }
+    if (1..=MAX_WEIGHT_DIGITS).contains(&cell.len()) { cell.iter().try_fold(0, digit) } else { None }
 }
 
 /// A row of a block.
@@ -200,7 +203,7 @@ impl Walker {
     pub(super) fn new(instructions: Instructions) -> Self {
         Self {
             instructions,
-            separators: vec![0; WINDOW + 2 * WORD],
+            separators: Vec::new(),
             cells: Vec::new(),
             buffer: Vec::new(),
             block_days: Vec::new(),
@@ -211,6 +214,7 @@ impl Walker {
     /// Passes each row of a block to `visitor`, in order. Returns the number of line feeds in the block.
     pub(super) fn walk(&mut self, block: &Block, key_builder: &KeyBuilder, mut visitor: impl Visitor) -> u64 {
         let mut separators = std::mem::take(&mut self.separators);
+        separators.resize(WINDOW + 2 * WORD + key_builder.grouping.width, 0);
         let (data, Grouping { delimiter, width, .. }) = (block.data.as_slice(), &key_builder.grouping);
         let (mut at, mut lines) = (block.rows.start, line_ends(&data[block.text..block.rows.start]));
         self.block_days.resize(key_builder.grouping.left_out.len(), Days::default());
@@ -223,7 +227,12 @@ impl Walker {
             let rows = if is_plain && rows.is_some() && (1..=found.rows).all(ends_line) { rows } else { None };
             let from = at;
             if let Some((rows, view)) = rows.zip(View::new(data, span.origin)) {
-                let all = Rows { view, separators: rows, width: *width, has_returns: found.returns };
+                let all = Rows {
+                    view,
+                    separators: &separators[..(found.rows + 1) * width],
+                    width: *width,
+                    has_returns: found.returns,
+                };
                 let visited = self.visit_columns(key_builder, all, &mut visitor);
                 self.visit_indexed_rows(block, key_builder, view, &rows[visited * width..], &mut visitor);
                 at = view.at(rows[rows.len() - 1]) + 1;
