@@ -115,3 +115,15 @@ fn every_layout_gives_the_right_votes_or_stops() {
     assert!(wrong.is_empty(), "{}\n{} cases are counted wrongly", wrong.join("\n"), wrong.len());
     assert!(counted.len() >= MIN_COUNTED / stride, "only {} cases are counted", counted.len());
 }
+
+#[test]
+fn a_sheet_of_remarks_is_left_out_unless_it_names_a_candidate() {
+    let count = |remark: &str| {
+        let lines = |text: &str| text.lines().map(str::to_owned).collect::<Vec<_>>();
+        let sheets = [lines("station,Ash,Elm\n101,30,20\n102,15,5"), lines(&format!("About this file\n{remark}"))];
+        let election = Election::new(Kind::Custom, Date::constant(2026, 1, 1)).option("rule", "plurality");
+        election.ballots(Input::bytes("all.ods", workbook(&sheets, &["Votes", "Read me"]))).read().ok()
+    };
+    assert_eq!(count("Prepared by the office").map(|reading| votes(&reading)), Some(vec![vec![45, 25]]));
+    assert!(count("Add ten more to Elm").is_none());
+}

@@ -158,3 +158,13 @@ fn qualtrics_header_survives_a_line_of_spaces_and_an_added_column() {
     let header = "ResponseId,Q1,Remarks\nResponse ID,Chair,seen\n  \nImportId,ImportId,seen";
     assert_eq!(votes(&import(&ballots(header, "R_#,@,seen"))), "Ash 7, Elm 5");
 }
+
+#[test]
+fn a_table_that_repeats_one_station_without_end_is_refused() {
+    let rows = (0..100_002).fold("station,Ash,Elm\n".to_owned(), |mut text, row| {
+        writeln!(text, "1,{},{}", 300 + row * 37 % 211, 100 + row * 53 % 197).unwrap();
+        text
+    });
+    let error = import(&rows).read().unwrap_err().to_string();
+    assert!(error.contains("100,000"), "{error}");
+}

@@ -114,7 +114,8 @@ mod tests {
 
     #[test]
     fn union_has_each_row_once() {
-        let sets = [&[1, 2, 3, 9][..], &[], &[2], &[0, 3, 4, 7]].map(|rows| RowSet::from_iter(rows.iter().copied()));
+        let sets = [&[1, 2, 3, 9][..], &[], &[2], &[0, 3, 4, 7]]
+            .map(|rows| RowSet::from_iter(rows.iter().map(|row| *row..row + 1)));
         let union = RowSet::union(&sets);
         assert_eq!(union.ranges(), [0..5, 7..8, 9..10]);
         assert_eq!((union.len(), union.nth(5), Vec::from_iter(&union)), (7, 7, vec![0, 1, 2, 3, 4, 7, 9]));

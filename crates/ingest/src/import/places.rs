@@ -233,30 +233,32 @@ pub(crate) fn find_constituencies(
         are_names_local(&places) == Some(true) && places.values().filter(|names| names.len() > 1).count() > 1
     });
     if is_split || nearly.is_some() {
-        let table = contest.parts[0].table;
-        let column = nearly.or_else(|| finders.iter().find(separates)).and_then(|find| find(table));
+        let column = nearly.or_else(|| finders.iter().find(separates)).and_then(|find| find(contest.parts[0].table));
         let role = if may_split { Role::Constituency } else { Role::Contest };
-        let apart = if may_split || is_custom {
-            column.map(|column| table.answer(role, &[column], msg!("choice-separate-results")))
-        } else {
-            None
-        };
-        let other = contest.parts.iter().find(|part| {
-            !std::ptr::eq(part.table, table)
-                && part.contenders().all(|name| contest.parts[0].contenders().all(|own| own != name))
-        });
-        let skip = other.map(|part| Answer::new([part.table.skip_table()], msg!("choice-skip-file")));
-        let examples: Vec<&BTreeSet<&str>> = if is_split { groups.iter().collect() } else { places.values().collect() };
-        let [one, another] = [examples[0], examples[examples.len() - 1]].map(|names| listed(names.iter().copied()));
-        let text = msg!("ask-disjoint-candidates", one, another);
-        asker.doubt(
-            Check::SeveralVotes,
-            table.name(),
-            text,
-            apart.into_iter().chain(skip),
-            Confirm { subject: "", meaning: msg!("choice-one-vote") },
-        );
+        let examples = if is_split { groups.iter().collect() } else { places.values().collect::<Vec<_>>() };
+        let apart = (may_split || is_custom).then_some(role).zip(column);
+        ask_about_disjoint_names(contest, apart, &examples, asker);
     }
+}
+
+/// Asks whether places with different names are separate. `apart` is the column that would separate them, and its role.
+fn ask_about_disjoint_names(
+    contest: &Contest,
+    apart: Option<(Role, usize)>,
+    names: &[&BTreeSet<&str>],
+    asker: &mut Asker,
+) {
+    let table = contest.parts[0].table;
+    let apart = apart.map(|(role, column)| table.answer(role, &[column], msg!("choice-separate-results")));
+    let other = contest.parts.iter().find(|part| {
+        !std::ptr::eq(part.table, table)
+            && part.contenders().all(|name| contest.parts[0].contenders().all(|own| own != name))
+    });
+    let skip = other.map(|part| Answer::new([part.table.skip_table()], msg!("choice-skip-file")));
+    let [one, another] = [names[0], names[names.len() - 1]].map(|names| listed(names.iter().copied()));
+    let text = msg!("ask-disjoint-candidates", one, another);
+    let confirm = Confirm { subject: "", meaning: msg!("choice-one-vote") };
+    asker.doubt(Check::SeveralVotes, table.name(), text, apart.into_iter().chain(skip), confirm);
 }
 
 /// Asks whether constituencies that all have the same names are separate.

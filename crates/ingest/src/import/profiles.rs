@@ -120,17 +120,6 @@ fn recognise(files: &[(InputPath, String)], request: &Request) -> Result<Option<
         !ONLY_BY_NAME.contains(&profile.name) && start.as_ref().is_none_or(has_clue)
     };
 
-    /// Returns the start of a file, if it is an ordinary text in UTF-8.
-    fn start_of_text(path: &InputPath, name: &str) -> Option<String> {
-        if !path.is_file() {
-            return None;
-        }
-        let (opened, mut start) =
-            (path.stream(name, &OpenSettings::default()).ok().filter(|own| own.read_as.is_none())?, Vec::new());
-        opened.text.take(CLUE_BYTES).read_to_end(&mut start).ok()?;
-        start.truncate(memchr::memrchr(b'\n', &start).unwrap_or(start.len()));
-        String::from_utf8(start).ok()
-    }
     let mut left: Vec<_> = SHIPPED.iter().filter(may_fit).map(|profile| (profile.name, profile.text)).collect();
     for (path, _) in files {
         if left.is_empty() || !path.is_file() {
@@ -155,6 +144,18 @@ fn recognise(files: &[(InputPath, String)], request: &Request) -> Result<Option<
         |(profile, _): &(Profile, Loaded)| Answer::new([Argument::new("profile", profile.name())], Message::default());
     let text = msg!("ask-which-profile");
     Err(Question::new(Check::Reading, files[0].0.display().to_string(), text, fitting.iter().map(answer)))
+}
+
+/// Returns the start of a file, if it is an ordinary text in UTF-8.
+fn start_of_text(path: &InputPath, name: &str) -> Option<String> {
+    if !path.is_file() {
+        return None;
+    }
+    let (opened, mut start) =
+        (path.stream(name, &OpenSettings::default()).ok().filter(|own| own.read_as.is_none())?, Vec::new());
+    opened.text.take(CLUE_BYTES).read_to_end(&mut start).ok()?;
+    start.truncate(memchr::memrchr(b'\n', &start).unwrap_or(start.len()));
+    String::from_utf8(start).ok()
 }
 
 /// Returns a contest with the given ballot paper or, without one, only the non-candidate options.

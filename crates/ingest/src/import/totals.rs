@@ -224,7 +224,8 @@ fn mark_numbering(table: &mut Table, asker: &mut Asker) {
     let has_text = filled
         .iter()
         .any(|column| !is_remark(column) && !is_numeric(table.cell(1, *column)) && !is_nothing(table.cell(1, *column)));
-    if is_exact && (has_text || number(1, first) == Some(1) || table.cell(1, first).len() > 1) {
+    let is_apart = numbered == filled.len() && table.cell(1, first).len() > 1;
+    if is_exact && (has_text || number(1, first) == Some(1) || is_apart) {
         table.kinds[0] = RowKind::Note;
         table.head.data.0 = table.rows.lines.at(1);
         table.update_counted();

@@ -187,7 +187,7 @@ impl Table {
             let codes = || columns.iter().map(|column| column.code(row));
             codes().all(|code| code == 0) || header.as_ref().is_some_and(|header| codes().eq(header.iter().copied()))
         };
-        self.kinds = vec![RowKind::Counted; self.rows.len()];
+        self.kinds = vec![if width == 0 { RowKind::Note } else { RowKind::Counted }; self.rows.len()];
         let all = RowSet::from_iter(std::iter::once(0..self.rows.len()));
         let may_be_note =
             |(_, code): &(_, usize)| *code == 0 || header.as_ref().is_some_and(|header| header[0] == *code);

@@ -201,7 +201,9 @@ fn pack_contest(
     let max_options = contest.constituencies.iter().map(|constituency| constituency.options.len()).max().unwrap_or(0);
     let mut encoder = packed::Columns::default();
     let mut columns = vec![Vec::new(); 3 + accounts.len() + max_options];
-    columns.iter_mut().for_each(|column| column.reserve_exact(rows.len()));
+    for column in &mut columns {
+        column.reserve_exact(rows.len());
+    }
     for row in &rows {
         let (leading, votes) = columns.split_at_mut(3 + accounts.len());
         let cells =

@@ -202,7 +202,7 @@ impl<'l> Marker<'l> {
 
     #[inline(always)]
     fn mark_bits(&mut self, number: u64, bits: u64) {
-        let at = (number % BUFFERED_WORDS as u64) as usize;
+        let at = usize::try_from(number % BUFFERED_WORDS as u64).unwrap_or_default();
         if self.words[at].number != number {
             self.flush(at);
             self.words[at].number = number;

@@ -130,7 +130,7 @@ impl Job {
     }
 
     fn total(&self, kind: JobOutput) -> Timings {
-        Timings::total(self.parts(kind).iter().map(|(.., timings)| *timings))
+        Timings::total(&self.parts(kind).iter().map(|(.., timings)| *timings).collect::<Vec<_>>())
     }
 
     pub(super) fn bytes(&self) -> u64 {

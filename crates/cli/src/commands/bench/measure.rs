@@ -42,12 +42,12 @@ impl Timings {
     }
 
     /// Returns the measurements of operations that ran one after another in each round.
-    pub(super) fn total<'t>(parts: impl Iterator<Item = &'t Self> + Clone) -> Self {
+    pub(super) fn total(parts: &[&Self]) -> Self {
         let sums = |times: fn(&Self) -> &[Duration]| {
-            let rounds = parts.clone().map(|part| times(part).len()).min().unwrap_or(0);
-            (0..rounds).map(|round| parts.clone().map(|part| times(part)[round]).sum()).collect()
+            let rounds = parts.iter().map(|part| times(part).len()).min().unwrap_or(0);
+            (0..rounds).map(|round| parts.iter().map(|part| times(part)[round]).sum()).collect()
         };
-        let memory = parts.clone().filter_map(Self::memory).max();
+        let memory = parts.iter().filter_map(|part| part.memory()).max();
         Self { times: sums(|part| &part.times), processor: sums(|part| &part.processor), memory }
     }
 

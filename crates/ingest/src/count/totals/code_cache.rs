@@ -115,7 +115,8 @@ impl<'t> CodeCache<'t> {
     pub(super) fn read(&mut self, Range { mut start, end }: Range<usize>, found: &mut PackedRows) -> usize {
         while start < end {
             let Some(place) = self.place(start) else { break };
-            for row in start..self.places.iter().rfold(end, |end, map| map.columns.run_end(start..end)) {
+            let run = start..self.places.iter().rfold(end, |end, map| map.columns.run_end(start..end));
+            for row in run {
                 let Some(figure) = self.figure(row) else { return row };
                 found.push(self.table.place(row), place, &[figure]);
                 start = row + 1;
