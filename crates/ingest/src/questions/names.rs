@@ -18,6 +18,9 @@ use crate::dictionary::role::Role;
 use crate::dictionary::words::{self, Match};
 use crate::table::{Shape, Table};
 
+/// The number of options among which two are sought whose votes add up to those of a third.
+const MAX_SUMMANDS: usize = 40;
+
 /// The names of one constituency with their figures.
 struct Names<'a> {
     paper: &'a Constituency,
@@ -278,16 +281,22 @@ impl Names<'_> {
                 self.votes[one] + self.votes[other] == self.votes[option]
                     && stations.iter().all(|station| own(station) == votes(station, one) + votes(station, other))
             };
-            let smaller: Vec<usize> =
-                (0..self.votes.len()).filter(|other| self.votes[*other] < self.votes[option]).take(40).collect();
+            let smaller: Vec<usize> = (0..self.votes.len())
+                .filter(|other| self.votes[*other] < self.votes[option])
+                .take(MAX_SUMMANDS)
+                .collect();
             let mut pairs = (0..smaller.len())
                 .flat_map(|index| (0..index).map(move |other| [index, other]))
                 .map(|pair| pair.map(|index| smaller[index]));
+            // On a long ballot paper, some small figures are the sum of two others by chance.
+            let odds = stations.iter().fold(1_u128, |odds, station| odds.saturating_mul(own(station).max(1)));
+            let is_chance =
+                with_votes > MAX_SUMMANDS && odds < (100 * MAX_SUMMANDS.pow(2)) as u128 * with_votes as u128;
             let are_round = stations.iter().all(|station| own(station) % 10 == 0);
             let name = self.name(option);
             let text = if stations.len() > 1
                 && !are_round
-                && (is_sum_of_rest(false) || is_sum_of_rest(true) || pairs.any(is_sum_of_pair))
+                && (is_sum_of_rest(false) || is_sum_of_rest(true) || (!is_chance && pairs.any(is_sum_of_pair)))
             {
                 msg!("ask-sum-candidate", name)
             } else if self.is_written_apart(option, open)
