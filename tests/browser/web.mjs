@@ -956,3 +956,20 @@ test("the keyboard alone leads to the result, on the screen of a phone", async (
   }
   await page.size(1200, 900);
 });
+
+test("a meeting has a row of settings for each question, and one result", async () => {
+  const rows = ["a,Ann,\"Dan, Fay\",Yes", "b,Ben,\"Dan, Eve\",Yes", "c,Ann,Eve,No", "d,Ben,\"Dan, Eve\",Abstain", "a,Ben,\"Dan, Eve\",No", "e,Ann,Fay,Yes", "f,Ben,Dan,Yes"];
+  const lines = rows.map((row, at) => `2024-06-09 9:0${at},${row.replace(",", "@club.example,")}\n`);
+  await page.add(file("answers.csv", `Timestamp,Email Address,Who should be the chair?,Board,Do you approve the statutes?\n${lines.join("")}`));
+  await page.fill({ kind: "custom", date: "2024-06-09" });
+  await page.fill({ quorum: ">50", voters: "10" });
+  assert.deepEqual(await page.value("[...document.querySelectorAll('.agenda legend')].map(title => title.textContent)"), ["Who should be the chair?", "Board", "Do you approve the statutes?"]);
+  await page.set("#question-0-rule", "majority").then(page.idle);
+  await answer("--rule Board=plurality --seats Board=2");
+  assert.equal(await page.value("document.querySelector('#question-1-seats').value"), "2");
+  await page.set("#question-2-threshold", "2/3").then(page.idle);
+  await answer("--keep last");
+  const { outcomes, written } = await sameAsTheCommand();
+  assert.deepEqual(outcomes.map(({ kind, elected }) => elected?.join() ?? kind), ["Ben", "Dan,Eve", "not-adopted"]);
+  assert.match(readFileSync(join(written, "report.html"), "utf8"), /Yes — 3; No — 2; abstained — 1/);
+});

@@ -23,6 +23,7 @@ mod levels;
 mod majilis_ties;
 mod many_constituencies;
 mod many_lists;
+mod meetings;
 mod named_commission;
 mod observers;
 mod outcome_table;

@@ -149,3 +149,16 @@ fn question_is_no_error_until_input_ends() {
     let (code, output) = terminal.finish();
     assert!(code == Some(2) && output.contains("error"), "{output}");
 }
+
+#[test]
+fn a_meeting_is_settled_question_by_question() {
+    let dir = Workdir::new();
+    dir.save("answers.csv", super::meetings::ANSWERS);
+    let mut terminal = Terminal::start(&dir, "saylau certify answers.csv --date 2024-06-09 --out out");
+    for answer in ["chair?=majority", "Board=2", "--keep last"] {
+        terminal.choose(answer);
+    }
+    let (code, output) = terminal.finish();
+    assert!(code == Some(0) && output.contains("Ben is elected. Board: Eve and Dan are elected."), "{output}");
+    assert!(dir.read("out/outcome.csv").contains(",Yes,,2,50.00,not-adopted,"));
+}

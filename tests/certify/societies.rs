@@ -136,7 +136,7 @@ fn non_vote_column_can_be_skipped() {
     assert!(
         with_table(&answers)
             .stdout(&format!("certify {ONE_SEAT} --out o"))
-            .contains_like("@headline-office(options=Ash, options-plural=one)")
+            .contains("Your staircase: Left is elected. Who? Ash is elected.")
     );
     let marks = numbered("ballot,Late,Ash,Elm", &[("x,x,", 1), (",x,", 8), (",,x", 4)]);
     let listed = format!("{ONE_SEAT} --candidates Ash,Elm");

@@ -149,8 +149,12 @@ fn indirectly_decisive_lot_is_reported() {
 fn yes_is_not_called_elected() {
     let dir = Workdir::new();
     dir.save("a.csv", "Chair,Budget\nAnn,Yes\nAnn,Yes\nBob,No\n");
-    let lines =
-        output_lines(&dir, &format!("certify a.csv --rule plurality --seats 1 {OWN_RULE} --column choice=1,2 --steps"));
+    let lines = output_lines(
+        &dir,
+        &format!(
+            "certify a.csv --rule plurality --rule Budget=plurality --seats 1 {OWN_RULE} --column choice=1,2 --steps"
+        ),
+    );
     assert_once(
         &lines,
         &["@headline-office(title=Chair, options=Ann, options-plural=one) @headline-answer(title=Budget, option=Yes)"],

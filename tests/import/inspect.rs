@@ -5,9 +5,10 @@ use std::fmt::Write;
 use std::fs;
 use std::path::Path;
 
-use crate::program::{fixtures, saylau};
 use saylau_testing::Like;
 use serde_json::Value;
+
+use crate::program::{fixtures, saylau};
 
 /// Generates protocols with realistic headers. The lists have 40, 30 and 20 % of the votes.
 fn protocols(stations: u64) -> String {
@@ -173,9 +174,9 @@ fn cvr_contests_are_listed_and_selectable() {
         assert_eq!(roles.iter().filter(|role| *role == "ballot").count(), 1, "{name}");
         assert_eq!(roles.iter().filter(|role| *role == "station").count(), 1, "{name}");
         let folder = scratch.path().join(name);
-        let run = init(&file, &folder, &["--date=2004-09-19", "--contest=Majilis"]);
+        let run = init(&file, &folder, &["--date=2004-09-19", "--contest=Senate"]);
         assert_eq!(run.code, Some(2), "{name}");
-        assert!(run.stderr.contains_like("@contest-option-unknown()") && !folder.exists(), "{}", run.stderr);
+        assert!(run.stderr.contains_like("@question-unknown()") && !folder.exists(), "{}", run.stderr);
         let drafted = |more: &[&str], folder: &Path| {
             let run = init(&file, folder, &[&["--date=2004-09-19"], more].concat());
             assert_eq!(run.code, Some(0), "{name}: {}", run.stderr);

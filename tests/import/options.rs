@@ -78,8 +78,9 @@ fn overlapping_exports_are_deduplicated_on_request() {
 }
 
 #[test]
-fn last_ballot_is_not_guessed_from_reordered_sheet() {
-    let rows = "Timestamp,Email,Chair\n2024-06-09 09:00,a@x.org,Ash\n2024-06-09 10:00,a@x.org,Beech\n2024-06-09 11:00,b@x.org,Ash\n2024-06-09 09:30,b@x.org,Beech\n";
-    Election::with_ballots(rows)
-        .suggested_options(&["b.csv --keep=last --confirm=other-day", &CLUB.join(" ")], &["@ask-row-order()"]);
+fn last_ballot_of_reordered_sheet_goes_by_its_time_or_is_asked_about() {
+    let rows = "Timestamp,Email,Chair\n2024-06-09 10:00,a@x.org,Ash\n2024-06-09 09:00,a@x.org,Beech\n2024-06-09 11:00,b@x.org,Ash\n2024-06-09 09:30,b@x.org,Beech\n";
+    let options = ["b.csv --keep=last --confirm=other-day", &CLUB.join(" ")];
+    Election::with_ballots(rows).expect_exit(0, &options, &["@headline-elected(option=Ash)"]);
+    Election::with_ballots(&rows.replace("2024-06-09 ", "")).suggested_options(&options, &["@ask-row-order()"]);
 }

@@ -146,8 +146,13 @@ fn ballots_to_certified_result() {
 }
 
 #[test]
-fn forms_and_meetings() {
+fn forms() {
     run_examples("docs/guides/forms.md");
+}
+
+#[test]
+fn meetings() {
+    run_examples("docs/guides/meetings.md");
 }
 
 #[test]

@@ -125,3 +125,4 @@ too-few-stations = { $stations } stations are too few: every constituency needs 
 too-many-stations = the contest `{ $contest }` has { $ballots } ballots in `{ $place }` for { $stations } stations, and a station without ballots would be missing; use fewer stations
 generate-uncounted-ballots = the contest `{ $contest }` has { $ballots } valid ballots that are not counted, which a ballot file cannot represent; generate protocols only
 option-looks-invalid = the option `{ $option }` of the contest `{ $contest }` is indistinguishable from the mark of an invalid ballot
+questions-need-files = an option can name a question only if there are files with that question

@@ -488,3 +488,9 @@ needed-so-far = On the count so far, it takes { $least } { $least-plural ->
     [one] vote
    *[other] votes
 } ({ $bar })
+base-of-voters = Percentages are of the { $base } who cast a valid ballot.
+section-minutes = For the minutes
+minutes-held = The vote was held on { $date }.
+minutes-ballots = Ballots cast: { $ballots }.
+minutes-item = On “{ $title }”: { $votes }.
+headline-other = { $title }: { $outcome }

@@ -539,3 +539,9 @@ needed-so-far = По текущим данным порог – { $least } { $le
     [few] голоса
    *[many] голосов
 } ({ $bar })
+base-of-voters = Проценты – от числа подавших действительный бюллетень ({ $base }).
+section-minutes = Для протокола собрания
+minutes-held = Голосование состоялось { $date }.
+minutes-ballots = Подано бюллетеней: { $ballots }.
+minutes-item = По вопросу «{ $title }»: { $votes }.
+headline-other = { $title }: { $outcome }

@@ -29,7 +29,6 @@ use std::collections::BTreeMap;
 
 use fluent_bundle::FluentArgs;
 use jiff::civil::Date;
-
 use saylau_tally::count::Account;
 use saylau_tally::law::Citation;
 use saylau_tally::outcome::Value;
@@ -44,16 +43,64 @@ fn listed(names: impl Iterator<Item = String>) -> String {
     names.join(if names.iter().any(|name| name.contains(',')) { "; " } else { ", " })
 }
 
+/// The variables of messages and steps that hold votes, ballots or voters. With weighted ballots, these are weights.
+const WEIGHED: [&str; 26] = [
+    "accounted",
+    "ahead",
+    "ballots",
+    "base",
+    "entitled",
+    "first_votes",
+    "in_boxes",
+    "invalid",
+    "least",
+    "not_counted",
+    "on_list",
+    "option_votes",
+    "other_base",
+    "other_votes",
+    "part",
+    "present",
+    "product",
+    "quota",
+    "second_votes",
+    "took_part",
+    "voters",
+    "votes",
+    "whole",
+    "with_invalid",
+    "without_invalid",
+    "yes",
+];
+
 /// The messages of one language.
 #[derive(Clone, Copy)]
 pub struct Words {
     language: Language,
+    /// The decimal places of the weights, in whose units votes, ballots and voters are given.
+    decimals: u8,
 }
 
 impl Words {
     /// Returns the messages of `language`.
     pub fn new(language: Language) -> Self {
-        Self { language }
+        Self { language, decimals: 0 }
+    }
+
+    /// Returns these messages for ballots whose weights have this many decimal places.
+    #[must_use]
+    pub fn with_decimals(self, decimals: u8) -> Self {
+        Self { decimals, ..self }
+    }
+
+    /// Returns the decimal places of the weights.
+    pub fn decimals(&self) -> u8 {
+        self.decimals
+    }
+
+    /// Formats a number of votes, ballots or voters, as a weight if the ballots have weights.
+    pub fn votes(&self, units: u64) -> String {
+        numbers::decimal(units, self.decimals, self.language)
     }
 
     /// Returns the language.
@@ -237,10 +284,18 @@ impl Values {
         self
     }
 
-    /// Adds a number.
-    pub fn number(mut self, name: &str, number: u64, words: &Words) -> Self {
-        self.0.insert(name.to_owned(), numbers::whole(number, words.language));
-        self.0.insert(format!("{name}-plural"), numbers::plural(number, words.language).to_owned());
+    /// Adds a number. That of a variable for votes, ballots or voters is added as by [`votes`](Self::votes).
+    pub fn number(self, name: &str, number: u64, words: &Words) -> Self {
+        let is_weight = words.decimals > 0 && WEIGHED.contains(&name);
+        self.votes(name, number, &if is_weight { *words } else { words.with_decimals(0) })
+    }
+
+    /// Adds a number of votes, ballots or voters.
+    pub fn votes(mut self, name: &str, number: u64, words: &Words) -> Self {
+        // Decimals take the same plural form as the number two.
+        let plural = numbers::plural(if words.decimals > 0 { 2 } else { number }, words.language);
+        self.0.insert(name.to_owned(), words.votes(number));
+        self.0.insert(format!("{name}-plural"), plural.to_owned());
         self.0.insert(format!("{name}-any"), if number > 0 { "yes" } else { "no" }.to_owned());
         self
     }
@@ -264,7 +319,7 @@ impl Values {
             Value::Options(options) if options.is_empty() => all.names(key, ["–".to_owned()], words),
             Value::Options(options) => all.names(key, options.iter().map(&name), words),
             Value::Fraction(numerator, denominator) => {
-                all.text(key, numbers::fraction(*numerator, *denominator, words.language))
+                all.text(key, numbers::weighted_fraction(*numerator, *denominator, words.decimals, words.language))
             }
             Value::Date(date) => date.add_to(all, key, words),
             Value::Word(word) => all.text(key, words.message(&format!("word-{word}"))),

@@ -1,7 +1,6 @@
 //! Formats numbers, shares and dates for display in each language.
 
 use jiff::civil::Date;
-
 use saylau_tally::share::{Share, Threshold};
 use saylau_tally::text::Language;
 
@@ -22,6 +21,13 @@ pub fn whole(number: impl Into<u128>, language: Language) -> String {
         text.push(digit);
     }
     text
+}
+
+/// Formats a number that is given in units of its last of `places` decimal places: `70.35`.
+pub fn decimal(units: impl Into<u128>, places: u8, language: Language) -> String {
+    let (units, one, width) = (units.into(), 10_u128.saturating_pow(places.into()), usize::from(places));
+    let whole = whole(units / one, language);
+    if places == 0 { whole } else { format!("{whole}{}{:0width$}", decimal_point(language), units % one) }
 }
 
 /// Formats a percentage with two decimals, or a dash if `whole` is zero.
@@ -63,14 +69,18 @@ pub fn permille(part: u64, whole: u64) -> u64 {
 
 /// Formats a fraction with its decimal value: `4,333,794 / 10 = 433,379.4`. Uses `≈` if four decimals are not exact.
 pub fn fraction(numerator: u64, denominator: u64, language: Language) -> String {
-    let (top, bottom) = (whole(numerator, language), whole(denominator, language));
-    if denominator == 0 {
-        return format!("{top} / {bottom}");
+    weighted_fraction(numerator, denominator, 0, language)
+}
+
+/// Like [`fraction`], for a numerator in units of its last of `places` decimal places.
+pub(crate) fn weighted_fraction(numerator: u64, denominator: u64, places: u8, language: Language) -> String {
+    let (top, bottom) = (decimal(numerator, places, language), whole(denominator, language));
+    match denominator {
+        0 => return format!("{top} / {bottom}"),
+        1 => return top,
+        _ => {}
     }
-    let (n, d) = (u128::from(numerator), u128::from(denominator));
-    if d == 1 {
-        return top;
-    }
+    let (n, d) = (u128::from(numerator), u128::from(denominator) * 10_u128.pow(places.min(18).into()));
     // Round half away from zero. The exact fraction is printed too.
     let (scaled, exact) = ((n * 20_000 + d) / (2 * d), (n * 10_000).is_multiple_of(d));
     let decimals = format!("{:04}", scaled % 10_000);
@@ -108,6 +118,17 @@ pub fn threshold(threshold: Threshold, language: Language) -> String {
 /// Formats the cross-multiplication that compares a share with a threshold: `336,177 × 100 = 33,617,700 > 7 × 4,757,773
 /// = 33,304,411`.
 pub fn comparison(part: u64, total: u64, threshold: Threshold, language: Language) -> String {
+    weighted_comparison(part, total, threshold, 0, language)
+}
+
+/// Like [`comparison`], for figures in units of their last of `places` decimal places.
+pub(crate) fn weighted_comparison(
+    part: u64,
+    total: u64,
+    threshold: Threshold,
+    places: u8,
+    language: Language,
+) -> String {
     let ratio = threshold.ratio();
     // Show percentages in hundredths (5 and 100, not 1 and 20), but keep a half as 1 and 2.
     let (top, bottom) = (ratio.numerator(), ratio.denominator());
@@ -121,12 +142,12 @@ pub fn comparison(part: u64, total: u64, threshold: Threshold, language: Languag
         std::cmp::Ordering::Equal => '=',
         std::cmp::Ordering::Greater => '>',
     };
-    let number = |number: u128| whole(number, language);
+    let number = |number: u128| decimal(number, places, language);
     // Omit a factor of one: write `100`, not `1 × 100 = 100`.
     let side = |votes: u64, factor: u64, product: u128, votes_first: bool| match (factor, votes_first) {
         (1, _) => number(product),
-        (_, true) => format!("{} × {} = {}", number(votes.into()), number(factor.into()), number(product)),
-        (_, false) => format!("{} × {} = {}", number(factor.into()), number(votes.into()), number(product)),
+        (_, true) => format!("{} × {} = {}", number(votes.into()), whole(factor, language), number(product)),
+        (_, false) => format!("{} × {} = {}", whole(factor, language), number(votes.into()), number(product)),
     };
     let left = side(part, bottom, left, true);
     let right = side(total, top, right, false);
@@ -223,6 +244,16 @@ mod tests {
         assert_eq!(whole(4_757_773_u64, EN), "4,757,773");
         assert_eq!(whole(4_757_773_u64, RU), "4\u{202f}757\u{202f}773");
         assert_eq!([0_u64, 999, 1_000].map(|number| whole(number, EN)), ["0", "999", "1,000"]);
+    }
+
+    #[test]
+    fn weights_keep_their_decimal_places() {
+        assert_eq!(
+            [decimal(7035_u64, 2, EN), decimal(5_u64, 2, RU), decimal(120_000_u64, 2, EN)],
+            ["70.35", "0,05", "1,200.00"]
+        );
+        assert_eq!(weighted_comparison(7035, 14_065, Threshold::MAJORITY, 2, EN), "70.35 × 2 = 140.70 > 140.65");
+        assert_eq!(weighted_fraction(7035, 2, 2, EN), "70.35 / 2 = 35.175");
     }
 
     #[test]

@@ -407,5 +407,5 @@ pub fn threshold(threshold: Threshold, words: &Words) -> String {
 
 /// Formats the cross-multiplication that decided a comparison.
 pub fn arithmetic(comparison: &Comparison, words: &Words) -> String {
-    numbers::comparison(comparison.part, comparison.whole, comparison.bar, words.language())
+    numbers::weighted_comparison(comparison.part, comparison.whole, comparison.bar, words.decimals(), words.language())
 }

@@ -166,5 +166,5 @@ fn a_table_that_repeats_one_station_without_end_is_refused() {
         text
     });
     let error = import(&rows).read().unwrap_err().to_string();
-    assert!(error.contains("100,000"), "{error}");
+    assert!(error.contains("more than 100000 rows"), "{error}");
 }

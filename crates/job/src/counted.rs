@@ -4,10 +4,9 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use saylau_i18n::message::msg;
-use saylau_ingest::{Digests, Loaded};
+use saylau_ingest::{Check, Digests, Loaded};
 use saylau_record::certification::Certification;
 use saylau_sources::input::InputPath;
-use saylau_tally::Kind;
 use saylau_tally::secrecy::StationGroup;
 
 use crate::election_folder::TOML;
@@ -149,16 +148,29 @@ impl ResolvedElection<'_> {
         }
     }
 
-    fn decide_drafted(&self) -> Result<(Decided, Reading, Origin), Error> {
-        if !self.has_results() {
-            let choices = &self.settings.choices;
-            if choices.kind == Kind::Custom && choices.rule.is_none() {
-                return Err(msg!("election-not-described").into());
+    /// Plans an election that has neither a kind nor a rule. That succeeds for several motions, and asks about several
+    /// other questions.
+    fn plan_meeting(&self) -> Result<Plan, Error> {
+        let is_about_rule = |question: &crate::Question| matches!(question.check, Some(Check::Rule));
+        match self.settings.choices.date.map(|_| self.plan(Purpose::Result, Digests::Compute)) {
+            Some(Ok(plan)) if plan.draft.open.is_empty() => Ok(plan),
+            Some(Err(error)) if error.questions().iter().any(is_about_rule) || self.has_several_questions() => {
+                Err(error)
             }
-            validate::require_rule_and_date(choices)?;
+            _ => Err(msg!("election-not-described").into()),
         }
-        let stamps = Stamps::from_inputs(self);
-        let mut plan = self.plan(Purpose::Result, Digests::Compute)?;
+    }
+
+    fn decide_drafted(&self) -> Result<(Decided, Reading, Origin), Error> {
+        let (choices, stamps) = (&self.settings.choices, Stamps::from_inputs(self));
+        let mut plan = if self.has_results() {
+            self.plan(Purpose::Result, Digests::Compute)?
+        } else if choices.decides() {
+            validate::require_rule_and_date(choices)?;
+            self.plan(Purpose::Result, Digests::Compute)?
+        } else {
+            self.plan_meeting()?
+        };
         validate::require_second_date(&plan)?;
         validate::require_voters_for_quorum(self, &plan)?;
         validate::require_complete(&plan)?;

@@ -14,6 +14,7 @@ use crate::input::InputKind;
 use crate::options::by_name::Settings;
 use crate::options::contradictions::Claims;
 use crate::options::request::Voters;
+use crate::options::voter_number::VoterNumber;
 use crate::{Answer, ElectionResult, Error, Input};
 
 /// A builder that describes an election: what is elected, when, and from which files.
@@ -67,7 +68,7 @@ impl Election {
     /// Sets the number of eligible voters, replacing any [`voter_table`](Self::voter_table).
     pub fn voters(mut self, number: u64) -> Self {
         self.inputs.retain(|(kind, _)| *kind != InputKind::Voters);
-        self.settings.details.voters = Some(Voters::Number(number));
+        self.settings.details.voters = Some(Voters::Number(VoterNumber::whole(number)));
         self
     }
 

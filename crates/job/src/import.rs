@@ -11,7 +11,7 @@ use tempfile::TempDir;
 
 use crate::amend::{Editor, is_same_file, lower_commissions};
 use crate::election_folder::TOML;
-use crate::options::request::Request;
+use crate::options::request::{Purpose, Request, Voters};
 use crate::paths::relative_name;
 use crate::pipes::buffer_pipes;
 use crate::plan::Plan;
@@ -33,6 +33,8 @@ pub(crate) fn plan_files(request: &Request) -> Result<Plan, ImportError> {
         second_round: &runoff,
         second_date: request.details.second_date,
         roll: roll.as_ref(),
+        asks_for_rules: matches!(request.purpose, Purpose::Outcome | Purpose::Result),
+        min_decimals: if let Some(Voters::Number(number)) = &request.details.voters { number.decimals } else { 0 },
         is_paper_of_first_round: request.details.is_runoff && paper.len() > 2,
         ..request.for_importer(&votes, &paper)
     })?;

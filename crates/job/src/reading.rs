@@ -4,6 +4,7 @@ use saylau_i18n::message::{Message, msg};
 use saylau_ingest::Loaded;
 use saylau_ingest::import::{self, ColumnReading, Role, TableReading};
 use saylau_tally::finding::{self, Code, Severity};
+use saylau_tally::mapping::weight_decimals;
 use saylau_tally::text::Language;
 
 use crate::{BallotPaper, Finding, Plan};
@@ -23,6 +24,7 @@ pub struct Reading {
     has_explicit_papers: Option<bool>,
     loose_ends: Vec<Finding>,
     names_voters: bool,
+    weight_decimals: u8,
 }
 
 /// A column of an input file.
@@ -88,7 +90,7 @@ impl From<&import::Reading> for Reading {
 impl Reading {
     /// Creates a reading with only the ballot papers and warnings of `loaded`. This is sufficient for a stored
     /// election, whose columns are defined in `election.toml`.
-    pub(crate) fn from_loaded(Loaded { election, counts, findings, secrecy, .. }: &Loaded) -> Self {
+    pub(crate) fn from_loaded(Loaded { election, counts, findings, secrecy, mappings, .. }: &Loaded) -> Self {
         let mut papers = Vec::new();
         for (contest, count) in election.contests.iter().zip(counts) {
             let sums = count.sums().ok();
@@ -105,7 +107,13 @@ impl Reading {
         };
         let warnings: Vec<_> = findings.iter().filter(is_about_reading).cloned().collect();
         let loose_ends = Finding::collect_sorted(&warnings, &[], election);
-        Self { papers, loose_ends, names_voters: secrecy.names_voters, ..Self::default() }
+        Self {
+            papers,
+            loose_ends,
+            names_voters: secrecy.names_voters,
+            weight_decimals: weight_decimals(mappings),
+            ..Self::default()
+        }
     }
 
     /// Returns the columns and their roles. Files that were already in the election folder are not included.
@@ -132,6 +140,11 @@ impl Reading {
     /// Returns `true` if the files identify who cast each ballot. If so, the election folder must not be published.
     pub fn names_voters(&self) -> bool {
         self.names_voters
+    }
+
+    /// Returns the decimal places of the weights. All votes are in units of the last of them.
+    pub fn weight_decimals(&self) -> u8 {
+        self.weight_decimals
     }
 
     /// Returns the description line by line, as `saylau tally` prints it.
@@ -164,6 +177,7 @@ impl Reading {
             loose_ends: counted.loose_ends.into_iter().chain(described.loose_ends).collect(),
             names_voters: plan.names_voters,
             papers: counted.papers,
+            weight_decimals: counted.weight_decimals,
             ..described
         }
     }

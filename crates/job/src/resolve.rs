@@ -117,6 +117,11 @@ impl ResolvedElection<'_> {
             || (self.files.len() > 1 && self.files.iter().any(is_election_folder))
     }
 
+    /// Returns `true` if the files are ballots with several questions.
+    pub(crate) fn has_several_questions(&self) -> bool {
+        self.election.inspect().is_ok_and(|(reading, _)| reading.tables.iter().any(|table| !table.questions.is_empty()))
+    }
+
     /// Returns `true` if the votes are signed results, which already specify what is elected and when.
     pub(crate) fn has_results(&self) -> bool {
         !self.hierarchy.lower_commissions.is_empty() || self.files.iter().any(is_result)

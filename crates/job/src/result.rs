@@ -3,10 +3,9 @@
 use std::fmt;
 use std::path::{Path, PathBuf};
 
-use saylau_i18n::Words;
 use saylau_i18n::message::msg;
 use saylau_record::secrecy::disclosure::Disclosed;
-use saylau_report::{Documents, SignWith, Signed, ToSign, who_won};
+use saylau_report::{Documents, SignWith, Signed, ToSign, minutes, who_won};
 use saylau_sources::folder::{Folder, cannot_read};
 use saylau_sources::input::InputPath;
 use saylau_tally::text::Language;
@@ -59,7 +58,13 @@ impl ElectionResult {
 
     /// Returns a summary of who won: one line for the election, plus one per contest if there are several.
     pub fn headline(&self, language: Language) -> String {
-        who_won(self.documents.record(), &Words::new(language)).join("\n")
+        who_won(self.documents.record(), language).join("\n")
+    }
+
+    /// Returns a paragraph for the minutes, one sentence per line, if the result is that of a meeting with several
+    /// questions.
+    pub fn minutes(&self, language: Language) -> Option<String> {
+        Some(minutes(self.documents.record(), language)?.join("\n"))
     }
 
     /// Returns all findings, most severe first. Show the [warnings](Finding::is_warning) alongside the outcome.

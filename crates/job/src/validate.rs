@@ -60,10 +60,17 @@ pub(crate) fn check_option_combinations(resolved: &ResolvedElection) -> Result<(
     if let Some((option, other, _)) = requirements.into_iter().find(|(.., is_missing)| *is_missing) {
         return Err(msg!("option-requires-other", option, other).into());
     }
-    if settings.quorum.is_some() && settings.choices.rule.is_none() {
+    let is_stated_elsewhere = || resolved.has_results() || resolved.files.iter().any(is_election_folder);
+    if settings.quorum.is_some()
+        && settings.choices.rule.is_none()
+        && (settings.choices.kind != Kind::Custom || is_stated_elsewhere())
+    {
         return Err(msg!("quorum-set-by-law").into());
     }
-    if let (Some(error), Some(Rule::Majority | Rule::Question)) = (&settings.threshold_error, settings.choices.rule) {
+    if let Some(error) = &settings.threshold_error
+        && (matches!(settings.choices.rule, Some(Rule::Majority | Rule::Question))
+            || settings.choices.has_named_rules())
+    {
         return Err(error.clone().into());
     }
     if settings.merge_small && settings.no_merge_small {
@@ -102,7 +109,7 @@ pub(crate) fn can_amend_folder(
 ///
 /// Returns an error if neither a kind nor a rule is set, or if the date is missing.
 pub fn require_rule_and_date(choices: &DraftChoices) -> Result<(), Error> {
-    if choices.kind == Kind::Custom && choices.rule.is_none() {
+    if !choices.decides() {
         return Err(msg!("rule-missing").into());
     }
     if choices.date.is_none() {
@@ -128,19 +135,19 @@ pub(crate) fn reject_unused_options(
         _ => false,
     };
     let unused: &[_] = match (choices.kind, choices.rule) {
-        (Kind::Custom, Some(Rule::Majority | Rule::Question)) => &[seats, method],
-        (Kind::Custom, Some(Rule::Plurality)) => &[threshold, base, method],
+        // Only the importer knows which questions the options apply to.
+        (Kind::Custom, Some(rule)) if !choices.has_named_rules() => {
+            let by = format!("--rule {}", rule.name());
+            return choices
+                .unused_by(rule)
+                .map_or(Ok(()), |option| reject_if_set(&[(&format!("--{option}"), true)], &by));
+        }
         (Kind::Custom, _) => &[],
-        (_, Some(_)) => &[("--rule", true)],
+        (_, rule) if rule.is_some() || choices.has_named_rules() => &[("--rule", true)],
         (kind, _) if accepts_seats(kind) => &[threshold, base, method],
         _ => &[threshold, base, method, seats],
     };
-    let rule = if choices.kind == Kind::Custom { choices.rule } else { None };
-    let by = match rule {
-        Some(rule) => format!("--rule {}", rule.name()),
-        None => format!("--kind {}", choices.kind.name()),
-    };
-    reject_if_set(unused, &by)
+    reject_if_set(unused, &format!("--kind {}", choices.kind.name()))
 }
 
 /// Returns an error for the first of the `unused` options that is set. `by` is the option that does not use them.
@@ -157,6 +164,9 @@ fn reject_if_set(unused: &[(&str, bool)], by: &str) -> Result<(), Error> {
 ///
 /// Returns an error if an option does not apply to the chosen rule, or if `--rule stv` has no method.
 pub fn check_ranked_options(choices: &DraftChoices) -> Result<(), Error> {
+    if choices.has_named_rules() {
+        return Ok(());
+    }
     let has_stv_method = matches!(choices.method, Some(MethodName::Scotland | MethodName::Portland));
     let Some(rule) = choices.rule.filter(|rule| rule.is_ranked()) else {
         return match choices.ranked.first_option() {
@@ -174,10 +184,6 @@ pub fn check_ranked_options(choices: &DraftChoices) -> Result<(), Error> {
     }
     let unused = [
         ("--kind", choices.kind != Kind::Custom),
-        ("--threshold", choices.threshold.is_some()),
-        ("--base", choices.base.is_some()),
-        ("--votes-each", choices.votes_each.is_some()),
-        ("--method", !is_stv && choices.method.is_some()),
         ("--batch", is_stv && choices.ranked.batch),
         ("--until-two", is_stv && choices.ranked.until_two),
     ];

@@ -4,7 +4,6 @@ use std::fs::{self, OpenOptions};
 use std::io;
 use std::path::{Path, PathBuf};
 
-use saylau_i18n::Words;
 use saylau_ingest::{Count, Undecided};
 use saylau_record::certification::Certification;
 use saylau_record::disk::staging::{self, Staging};
@@ -80,7 +79,7 @@ fn refusal_reasons(certification: &Certification) -> Vec<String> {
 impl Report<'_> {
     /// Returns a sentence or two that announce the outcome.
     pub fn headline(&self, language: Language) -> String {
-        who_won(self.documents.record(), &Words::new(language)).join("\n")
+        who_won(self.documents.record(), language).join("\n")
     }
 
     /// Returns the warnings, the outcome, the table of votes, the law and the assumptions, as text for a terminal.

@@ -139,6 +139,8 @@ fn format_values(finding: &Finding) -> String {
 
 /// Returns the message of a finding in the language of `words`.
 pub(crate) fn message(finding: &Finding, election: Option<&Election>, words: &Words) -> String {
+    // A finding has the figures of the tables, and some count rows.
+    let words = &words.with_decimals(0);
     // Unlike `Finding::text`, this ignores the identifiers of options.
     let text = |name: &str| if let Value::Text(text) = finding.values.get(name)? { Some(text.as_str()) } else { None };
     if let Some(row) = text(WITHHELD) {

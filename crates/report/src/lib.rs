@@ -100,5 +100,6 @@ pub use self::{
     verify_vote::{is_vote, verify_vote},
     view::abstentions::Abstentions,
     view::live_count::{Race, RaceLine, Rest, races},
+    view::minutes::minutes,
     vote_record::{Vote, VoteDigests, VoteDocuments, VoteRecord},
 };

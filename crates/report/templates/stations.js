@@ -13,6 +13,10 @@
     return element;
   };
   const whole = number => String(number).replace(/\B(?=(\d{3})+$)/g, language() === 'en' ? ',' : '\u202f');
+  const weight = units => {
+    const text = String(units).padStart(names.decimals + 1, '0'), point = text.length - names.decimals;
+    return whole(text.slice(0, point)) + (names.decimals ? (language() === 'en' ? '.' : ',') + text.slice(point) : '');
+  };
   // Rounded exactly, halves away from zero; next to a bar with as many decimals as tell the two apart.
   const percent = (part, of, bar) => {
     if (!of) return '–';
@@ -63,7 +67,7 @@
       const votes = columns.slice(3 + contest.accounts.length);
       const paper = row => contest.constituencies[columns[1][row] - 1];
       const cast = row => votes.reduce((sum, column) => sum + column[row], 0);
-      const base = row => paper(row)?.ballots
+      const base = row => paper(row)?.base === 'voters' ? account('valid')(row) : paper(row)?.base === 'ballots'
         ? account('in_boxes')(row) ?? cast(row) + (account('invalid')(row) ?? 0) + (account('not_counted')(row) ?? 0) : cast(row);
       const tookPart = row => account('issued')(row) ?? account('in_boxes')(row);
       const leader = row => Math.max(...votes.map(column => column[row]));
@@ -79,11 +83,11 @@
     const figures = Object.fromEntries(contest.accounts.map(key => [key, contest.account(key)(row)]));
     if (contest.abstentions === 'blank') Object.assign(figures, { abstained: figures.blank ?? null, blank: null, invalid: figures.invalid ? figures.invalid - (figures.blank ?? 0) : null });
     const lines = Object.entries(figures).filter(([key, figure]) => figure !== null && (figure > 0 || !['blank', 'overvoted'].includes(key)))
-      .map(([key, figure]) => line(say('account-' + (key === 'invalid' && contest.abstentions === 'among-invalid' ? 'invalid-or-abstained' : key)), whole(figure), ''));
+      .map(([key, figure]) => line(say('account-' + (key === 'invalid' && contest.abstentions === 'among-invalid' ? 'invalid-or-abstained' : key)), weight(figure), ''));
     const [issued, listed] = [contest.tookPart(row), contest.account('on_list')(row)];
     if (issued !== null && listed) lines.push(line(say('accounts-turnout'), percent(issued, listed), ''));
     if (!contest.counted[row]) return make('div', {}, make('p', {}, say('stations-without-protocol')), make('table', {}, make('caption', {}, contest.ids[row]), make('tbody', {}, ...lines)));
-    const votes = contest.paper(row).options.map((option, place) => line(name(option), whole(contest.votes[place][row]), percent(contest.votes[place][row], contest.base(row), contest.bar), true));
+    const votes = contest.paper(row).options.map((option, place) => line(name(option), weight(contest.votes[place][row]), percent(contest.votes[place][row], contest.base(row), contest.bar), true));
     const merged = contest.merged.find(([id]) => id === contest.ids[row]);
     return make('div', {}, make('table', {}, make('caption', {}, contest.ids[row]), make('tbody', {}, ...lines, ...votes)),
       merged ? make('p', { class: 'note' }, `${say('stations-merged')} ${merged[1].join(', ')}`) : null,
@@ -102,7 +106,7 @@
   const station = (contest, row, contests) => {
     const region = names.regions[contest.region[row] - 1];
     const listed = contest.account('on_list')(row);
-    const where = [region && name(region[1]), contest.constituencies.length > 1 && contest.paper(row) && name(contest.paper(row).name), listed !== null && say('stations-voters', { voters: whole(listed) })];
+    const where = [region && name(region[1]), contest.constituencies.length > 1 && contest.paper(row) && name(contest.paper(row).name), listed !== null && say('stations-voters', { voters: weight(listed) })];
     const share = contest.counted[row] ? [make('small', {}, whose(contest, row)), ` ${percent(contest.shown(row), contest.base(row), contest.bar)}`] : [say('stations-missing')];
     const element = make('details', { class: 'it' }, make('summary', {}, make('span', { class: 'q' }, contest.ids[row]), make('span', { class: 'a' }, ...share), make('span', { class: 'sub' }, [...new Set(where.filter(Boolean))].join(' · '))));
     element.addEventListener('toggle', () => { if (element.childElementCount === 1) element.append(make('div', {}, ...protocols(contest, row, contests))); });

@@ -22,6 +22,8 @@ pub struct Form {
     pub voter: Vec<Position>,
     /// Which rows of a repeated voter count. If `None`, a repeated voter raises a question.
     pub keep: Option<Keep>,
+    /// The times by which `keep` chooses. Without them, it goes by the order of the files and rows.
+    pub time: Option<Times>,
     /// The column of weights, if ballots are weighted.
     pub weight: Option<Weight>,
     /// Rows that match one of these markers, such as form previews, are not ballots.
@@ -75,6 +77,20 @@ impl Keep {
             Self::Together => "together",
         }
     }
+}
+
+/// The column that says when each response was sent.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Times {
+    /// The column.
+    pub column: Position,
+    /// Whether `6/9/2024` is in September, if that is known.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub day_first: Option<bool>,
+    /// Whether the upper of two rows with the same time is the later.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub newest_first: bool,
 }
 
 /// The column of ballot weights.
@@ -186,6 +202,9 @@ pub struct Question {
     /// Values that mean a blank vote.
     #[serde(skip_serializing_if = "is_default")]
     pub blank: Vec<String>,
+    /// Values that mean an abstention. If there are any, only these count as blank, and an empty answer is invalid.
+    #[serde(skip_serializing_if = "is_default")]
+    pub abstained: Vec<String>,
     /// Values that spoil the ballot.
     #[serde(skip_serializing_if = "is_default")]
     pub invalid: Vec<String>,

@@ -125,6 +125,38 @@ pub fn day(text: &str) -> Option<Date> {
     if let [day] = days(text)[..] { Some(day) } else { text.parse().ok() }
 }
 
+/// Returns the moment that a timestamp means if the day comes before the month, and if it comes after it. Each is in
+/// seconds since the year 0.
+pub fn moments(text: &str) -> Option<[i64; 2]> {
+    const DAY: i64 = 86_400;
+    let (text, midnight) = (text.trim(), |day: Date| day.duration_since(Date::ZERO).as_secs());
+    if let Ok(moment) = text.parse::<jiff::Timestamp>() {
+        return Some([midnight(Date::constant(1970, 1, 1)) + moment.as_second(); 2]);
+    }
+    if let Some(day) = spreadsheet_day(text) {
+        let seconds = (decimal(text, text.contains(','))?.fract() * Decimal::from(DAY)).round();
+        return Some([midnight(day) + i64::try_from(seconds).ok()?; 2]);
+    }
+    let (days, seconds) = (days(text), time_of_day(&text[day_part(text).len()..])?);
+    Some([days.first()?, days.last()?].map(|day| midnight(*day) + seconds))
+}
+
+/// Parses a time such as `21:05` or `9:05:30 PM GMT+5` as seconds since midnight, ignoring its zone.
+fn time_of_day(text: &str) -> Option<i64> {
+    let words = || text.split(|letter: char| !letter.is_alphabetic()).filter(|word| !word.is_empty());
+    let half = words().find_map(|word| ["am", "pm"].into_iter().position(|half| word.eq_ignore_ascii_case(half)));
+    // Another word may be the afternoon in another language.
+    let is_known =
+        |word: &str| matches!(word, "am" | "pm" | "at" | "г") || word.bytes().all(|byte| byte.is_ascii_uppercase());
+    words().all(is_known).then_some(())?;
+    let clock = text.trim_start_matches(|letter: char| !letter.is_ascii_digit());
+    let clock = clock.split(|letter: char| !(letter.is_ascii_digit() || matches!(letter, ':' | '.'))).next()?;
+    let mut parts = clock.split([':', '.']).map(|part| if part.is_empty() { Ok(0) } else { part.parse::<u8>() });
+    let [hour, minute, second] = [(); 3].map(|()| parts.next().unwrap_or(Ok(0)).ok().map(i64::from));
+    let hour = half.map_or(hour?, |half| hour.unwrap_or(0) % 12 + if half == 0 { 0 } else { 12 });
+    Some(hour * 3600 + minute? * 60 + second?)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -163,6 +195,23 @@ mod tests {
         assert_eq!(spreadsheet_day("36184.5"), right);
         assert_eq!(day_part("24 Jan 1999 10:15"), "24 Jan 1999");
         assert_eq!(["1-1-19", "1.2.10", "Marion 12-34"].map(day), [None; 3]);
+    }
+
+    #[test]
+    fn timestamps_are_read_in_their_usual_forms() {
+        let since = |text| Some(moments(text)?.map(|moment| moment - moments("2024-06-09").unwrap()[0]));
+        for text in [
+            "2024/06/09 6:00:00 PM GMT+5",
+            "09.06.2024 18:00",
+            "2024-06-09T18:00:00.250",
+            "2024-06-09T23:00:00+05:00",
+            "June 9, 2024 at 6:00 pm",
+            "45452.75",
+        ] {
+            assert_eq!(since(text), Some([18 * 3600; 2]), "{text}");
+        }
+        assert_eq!(since("6/9/2024 12:00:05 AM"), Some([89 * 86_400 + 5, 5]));
+        assert_eq!(["18:00", "9/6/2024 6:00 p. m.", ""].map(since), [None; 3]);
     }
 
     #[test]

@@ -70,6 +70,13 @@ impl Mapping {
     }
 }
 
+/// Returns the decimal places in whose units all votes of an election are counted, or 0 unless all are weighted alike.
+pub fn weight_decimals(mappings: &[Mapping]) -> u8 {
+    let counted = mappings.iter().filter(|mapping| !mapping.check && mapping.layout != Layout::Register);
+    let mut decimals = counted.map(|mapping| mapping.weight_decimals.unwrap_or(0));
+    decimals.next().filter(|first| decimals.all(|other| other == *first)).unwrap_or(0)
+}
+
 /// The contents of a row of an input file, named as in `election.toml`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]

@@ -14,6 +14,10 @@ export const election = {
   isExample: false,
   /** Whether the latest reading took the seats from a column. */
   readsSeats: false,
+  /** @type {Asking[]} The questions of the latest reading, if its ballots have several. */
+  questions: [],
+  /** @type {Map<string, Record<string, string>>} The fields of each question, by its title. */
+  questionFields: new Map(),
 };
 
 /** What a file can be used for. */
@@ -23,6 +27,11 @@ const ONE_FILE = ["voters", "candidates", "commission", "corrections", "lists"];
 /** The options that add up. The command takes any other once. */
 const REPEATED = ["column", "only", "skip", "invalid", "same", "others", "list-threshold", "withdrawn", "lot", "ruling", "accept", "second-round", "expect", "lower-commissions", "repeat-voting"];
 export const FLAGS = ["replace", "strict", "provisional", "merge-small", "no-merge-small", "batch", "until-two"];
+
+/** The options that can be given for one question, as `TITLE=VALUE`. */
+const PER_QUESTION = ["rule", "seats", "threshold", "base", "votes-each"];
+const WITH_SEATS = ["party-list", "plurality", "stv"];
+const WITH_THRESHOLD = ["party-list", "majority", "question"];
 
 export const CONTROL_FIGURES = ["ballots", "invalid", "stations"];
 
@@ -47,6 +56,31 @@ export const isNewCount = () => !storedElection() && !addsUp();
 const hasSeatsColumn = () => election.fields.rule === "party-list"
   && (election.readsSeats || election.choices.some(({ options }) => options.some(([name, value]) => name === "column" && sides(value)[0] === "seats")));
 
+/** The question that an option names, and the value for it. @param {Setting} setting @returns {[string, string]} */
+export function namedIn([name, value]) {
+  const [, title = "", rest = value] = (PER_QUESTION.includes(name) && /^(?!>=)(.+?)=(>=[^=]*|[^=]*)$/s.exec(value)) || [];
+  return [title, rest];
+}
+
+/** The questions that have a row of fields. */
+export const agenda = () => isNewCount() && election.fields.kind === "custom" ? election.questions : [];
+
+/** The rule by which a question is decided. @param {Asking} question */
+export const ruleOf = ({ title, isMotion }) => election.questionFields.get(title)?.rule || (isMotion ? "question" : election.fields.rule);
+
+/** The fields that apply to a question. @param {Asking} question */
+export const questionFieldNames = question =>
+  ["rule", ...WITH_SEATS.includes(ruleOf(question)) ? ["seats"] : [], ...WITH_THRESHOLD.includes(ruleOf(question)) ? ["threshold"] : []];
+
+/** Whether the election or one of its questions has this rule. @param {string} rule */
+export const hasRule = rule => election.fields.rule === rule || agenda().some(question => ruleOf(question) === rule);
+
+/** @param {Asking} question @returns {Setting[]} */
+function settingsOf(question) {
+  const own = election.questionFields.get(question.title) ?? {};
+  return questionFieldNames(question).filter(name => own[name]).map(name => [name, `${question.title}=${own[name]}`]);
+}
+
 /** The fields that apply. Only these are shown, and only these reach the command, so that nothing unseen holds. */
 export function fieldNames() {
   const { kind, rule } = election.fields;
@@ -56,11 +90,11 @@ export function fieldNames() {
     date: isNew,
     law: isNew && !isOwn,
     rule: isOwn,
-    seats: (isOwn && ["party-list", "plurality", "stv"].includes(rule) && !hasSeatsColumn()) || (isNew && kind === "maslikhat"),
-    threshold: isOwn && ["party-list", "majority", "question"].includes(rule),
+    seats: (isOwn && WITH_SEATS.includes(rule) && !hasSeatsColumn()) || (isNew && kind === "maslikhat"),
+    threshold: isOwn && WITH_THRESHOLD.includes(rule),
     "threshold-in": isOwn && rule === "party-list",
     quorum: isOwn,
-    method: isOwn && ["party-list", "stv"].includes(rule),
+    method: isOwn && ["party-list", "stv"].some(hasRule),
     "second-date": used("second-round").some(({ part }) => !part),
     "repeat-date": used("repeat-voting").length > 0,
     voters: used("voters").length === 0,
@@ -74,8 +108,9 @@ export function fieldNames() {
 
 /** Whether a result cannot do without a field. @param {string} name */
 export function isRequired(name) {
-  const { kind, rule } = election.fields;
-  return ["kind", "date", "rule", "second-date", "repeat-date"].includes(name) || (name === "seats" && kind === "custom") || (name === "method" && rule === "stv");
+  // The program asks for the rule and the seats of each question.
+  const hasOneRule = election.fields.kind === "custom" && agenda().length === 0;
+  return ["kind", "date", "second-date", "repeat-date"].includes(name) || (["rule", "seats"].includes(name) && hasOneRule) || (name === "method" && hasRule("stv"));
 }
 
 /** The required fields that are empty. Only a count shows whether the seats of lists are in a column instead. */
@@ -90,9 +125,12 @@ export const contestedUse = () => ONE_FILE.find(use => allItems().filter(item =>
 /** @param {string} name */
 export const chosenValue = name => election.choices.flatMap(({ options }) => options).findLast(([other]) => other === name)?.[1];
 
-/** A later value of an option takes the place of the answer that gave it alone. @param {string} name */
-export function withdraw(name) {
-  if (!REPEATED.includes(name)) election.choices = election.choices.filter(({ options }) => options.length > 1 || options[0][0] !== name);
+/** Whether one setting takes the place of another. @param {Setting} one @param {Setting} other */
+const replaces = (one, other) => one[0] === other[0] && !REPEATED.includes(one[0]) && namedIn(one)[0] === namedIn(other)[0];
+
+/** A later value of an option takes the place of the answer that gave it alone. @param {Setting} setting */
+export function withdraw(setting) {
+  election.choices = election.choices.filter(({ options }) => options.length > 1 || !replaces(setting, options[0]));
 }
 
 /** What was answered about other files does not hold for these. @param {string[]} uses The uses whose files have changed. */
@@ -104,7 +142,7 @@ export function forgetAnswers(uses) {
   if (uses.some(use => !["result", "key", "commission"].includes(use))) forget("accept");
   if (uses.includes("corrections")) forget("lot", "ruling");
   if (uses.includes("candidates")) forget("candidates");
-  if (used("votes").length === 0) Object.assign(election, { choices: [], corrections: [] });
+  if (used("votes").length === 0) Object.assign(election, { choices: [], corrections: [], questions: [], questionFields: new Map() });
   return election.choices.length < before;
 }
 
@@ -156,10 +194,11 @@ export function command() {
   /** @type {Setting[]} */
   const all = [
     ...fieldNames().filter(name => election.fields[name]).map(name => /** @type {Setting} */ ([name, election.fields[name]])),
+    ...agenda().flatMap(settingsOf),
     ...attached.filter(({ use }) => use !== "key").map(({ use, name }) => /** @type {Setting} */ ([use, name])),
     ...election.choices.flatMap(({ options }) => options),
   ];
-  const options = all.filter(([name], at) => REPEATED.includes(name) || all.findLastIndex(([other]) => other === name) === at);
+  const options = all.filter((setting, at) => !all.slice(at + 1).some(later => replaces(later, setting)));
   return { votes: used("votes").map(sent), attached: attached.map(sent), options };
 }
 

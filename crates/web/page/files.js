@@ -2,8 +2,8 @@
 import { blankView } from "./blank.js";
 import { button, field, fill, h, heading, menu } from "./dom.js";
 import { holds, ofPicker } from "./dropped.js";
-import { USES, addsUp, election, fieldNames, isRequired, used } from "./election.js";
-import { EXAMPLES, addFiles, begin, hasUnsavedWork, setField, setUse, state } from "./state.js";
+import { USES, addsUp, agenda, election, fieldNames, hasRule, isRequired, questionFieldNames, used } from "./election.js";
+import { EXAMPLES, addFiles, begin, hasUnsavedWork, setField, setQuestionField, setUse, state } from "./state.js";
 import { labelOf, size, words } from "./words.js";
 
 /** The first lines of the tables that can be added. */
@@ -42,7 +42,7 @@ function itemRow(item, at) {
 /** @param {string} name */
 function control(name) {
   const [w, value, id] = [words(), election.fields[name] ?? "", `field-${name}`];
-  const isStv = election.fields.rule === "stv";
+  const isStv = hasRule("stv");
   /** @type {Record<string, [string[], Record<string, string>]>} */
   const menus = {
     kind: [state.lists.kinds, w.kinds],
@@ -71,10 +71,33 @@ function fieldView(name) {
   return field(labelOf(w.fields, name) + (input.required ? ` (${w.required})` : ""), input);
 }
 
+/** The rule, the seats and the threshold of one question. @param {Asking} question @param {number} at */
+function questionRow(question, at) {
+  const [w, { title, isMotion }] = [words(), question];
+  const view = (/** @type {string} */ name) => {
+    const [id, value] = [`question-${at}-${name}`, election.questionFields.get(title)?.[name] ?? ""];
+    const set = (/** @type {string} */ one) => setQuestionField(title, name, one);
+    if (name === "rule") {
+      const unset = isMotion ? w.rules.question : election.fields.rule ? labelOf(w.rules, election.fields.rule) : w.choose;
+      const others = state.lists.rules.filter(rule => rule === value || labelOf(w.rules, rule) !== unset);
+      return menu(["", ...others].map(rule => [rule, rule ? labelOf(w.rules, rule) : unset]), value, set, { id });
+    }
+    const input = h("input", { id, value, type: "text", inputmode: name === "seats" && "numeric", autocomplete: "off", "data-title": title, "data-option": name });
+    input.addEventListener("change", () => set(input.value.trim()));
+    return input;
+  };
+  return h("fieldset", { class: "agenda" }, h("legend", {}, title),
+    h("div", { class: "fields" }, questionFieldNames(question).map(name => field(labelOf(w.fields, name), view(name)))));
+}
+
+/** The value of a text field that was counted last. @param {HTMLInputElement} input */
+const countedValue = ({ id, dataset: { title, option } }) =>
+  (title && option ? election.questionFields.get(title)?.[option] : election.fields[id.replace("field-", "")]) ?? "";
+
 /** The text field that has the focus, if its text has not been counted yet. */
 export function editedField() {
   const input = document.activeElement;
-  const isEdited = input instanceof HTMLInputElement && input.matches(".fields [type=text]") && input.value.trim() !== (election.fields[input.id.replace("field-", "")] ?? "");
+  const isEdited = input instanceof HTMLInputElement && input.matches(".fields [type=text]") && input.value.trim() !== countedValue(input);
   return isEdited ? input : undefined;
 }
 
@@ -101,5 +124,6 @@ export function showFiles() {
       hasItems && !isVerifying && h("details", { id: "samples" }, h("summary", {}, w.samplesTitle), h("div", { class: "samples" },
         Object.entries(SHAPES).map(([use, rows]) => h("div", {}, h("h3", {}, labelOf(w.uses, use)), h("pre", {}, rows))))),
       hasItems && !isVerifying && h("div", { class: "fields" },
-        fieldNames().map(fieldView))));
+        fieldNames().map(fieldView)),
+      hasItems && !isVerifying && agenda().map(questionRow)));
 }

@@ -3,7 +3,7 @@ import { button, field, form, h, menu } from "./dom.js";
 import { CONTROL_FIGURES, chosenValue, election, gives, isNewCount, sides, storedElection, used } from "./election.js";
 import { choose, reread, state } from "./state.js";
 import { columnWord, isSameText } from "./tables.js";
-import { labelOf, language, whole, words } from "./words.js";
+import { labelOf, language, weight, words } from "./words.js";
 
 /** So many ballot papers of a contest are shown until a person asks for all. */
 const PAPERS = 6;
@@ -71,10 +71,13 @@ function fateMenu({ name, is }, others, tables, id, isList = false) {
 /** @param {string} id */
 export const constituencyName = id => /^\d+$/.test(id) ? words().constituency({ number: id }) : id;
 
+/** @param {number} votes */
+const shown = votes => weight(votes, state.reply?.reading?.decimals ?? 0);
+
 /** The spoilt ballots beside the votes, where every station states them. @param {Paper} paper */
 function spoiltView(paper) {
   const spoilt = countedPaper(paper)?.spoilt;
-  return typeof spoilt === "number" && h("tfoot", {}, h("tr", {}, h("th", { scope: "row" }, words().fates.spoilt), h("td", { class: "votes" }, whole(spoilt)), isNewCount() && h("td")));
+  return typeof spoilt === "number" && h("tfoot", {}, h("tr", {}, h("th", { scope: "row" }, words().fates.spoilt), h("td", { class: "votes" }, shown(spoilt)), isNewCount() && h("td")));
 }
 
 /** @param {Paper} paper @param {boolean} isNamed @param {Table[]} tables */
@@ -90,7 +93,7 @@ function paperView(paper, isNamed, tables) {
   return h("table", { class: "paper" }, h("caption", { class: !isNamed && "unseen" }, constituencyName(paper.place[language()])), h("tbody", {}, rows.map(([name, count], at) =>
     h("tr", {},
       h("th", { scope: "row" }, name, h("i", { style: `width: ${100 * count / most}%` })),
-      h("td", { class: "votes" }, whole(count)),
+      h("td", { class: "votes" }, shown(count)),
       isNewCount() && h("td", { class: "fate" }, fate(at))))), spoiltView(paper));
 }
 

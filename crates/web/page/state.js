@@ -1,7 +1,7 @@
 // What the page knows, and every way in which that changes. Each change counts again, and takes the former result away at once.
 import { ask, cancel, embedded } from "./counter.js";
 import { holds, itemsOf, partOf } from "./dropped.js";
-import { USES, addsUp, allItems, command, contestedUse, election, fieldNames, filesOf, forgetAnswers, gives, lackingFields, numberOf, possibleRunoffs, sent, sentFile, storedElection, used, withdraw } from "./election.js";
+import { USES, addsUp, agenda, allItems, command, contestedUse, election, fieldNames, filesOf, forgetAnswers, gives, lackingFields, namedIn, numberOf, possibleRunoffs, questionFieldNames, sent, sentFile, storedElection, used, withdraw } from "./election.js";
 import { seatColumns } from "./seats.js";
 import { words } from "./words.js";
 
@@ -93,7 +93,16 @@ export async function recount() {
   const reply = await perform(...nextRequest());
   if (!reply) return;
   if (reply.error && used("result").length === 0 && separateUncounted(reply.error)) return filesChanged([]);
-  const readsSeats = election.fields.rule === "party-list" && (reply.reading?.tables ?? reply.tables ?? []).some(({ columns }) => columns.some(({ role }) => role === "seats"));
+  const tables = reply.reading?.tables ?? reply.tables ?? [];
+  const questions = [...new Map(tables.flatMap(table => table.questions).map(question => [question.title, question])).values()];
+  // An option that cannot be read leaves no tables, and its field must stay to be corrected.
+  if (tables.length > 0 && JSON.stringify(questions) !== JSON.stringify(election.questions)) {
+    const asked = JSON.stringify(nextRequest());
+    election.questions = questions;
+    tell("files");
+    if (asked !== JSON.stringify(nextRequest())) return recount();
+  }
+  const readsSeats = election.fields.rule === "party-list" && tables.some(({ columns }) => columns.some(({ role }) => role === "seats"));
   if (readsSeats !== election.readsSeats) {
     election.readsSeats = readsSeats;
     if (readsSeats) delete election.fields.seats;
@@ -203,10 +212,23 @@ export function setField(name, value) {
   if ((election.fields[name] ?? "") === value) return;
   const before = fieldNames().join();
   election.fields[name] = value;
-  withdraw(name);
+  withdraw([name, value]);
   if (name === "rule") delete election.fields.method;
   // A field that is filled anew would lose what is being typed into it.
   if (name === "rule" || fieldNames().join() !== before) tell("files");
+  recount();
+}
+
+/** @param {string} title @param {string} name @param {string} value */
+function putQuestionField(title, name, value) {
+  election.questionFields.set(title, { ...election.questionFields.get(title), [name]: value });
+}
+
+/** @param {string} title @param {string} name @param {string} value */
+export function setQuestionField(title, name, value) {
+  withdraw([name, `${title}=${value}`]);
+  putQuestionField(title, name, value);
+  if (name === "rule") tell("files");
   recount();
 }
 
@@ -227,11 +249,13 @@ export function choose(added, isDropped = () => false) {
     /** @type {Setting[]} */
     const rest = [];
     for (const [name, value] of options) {
-      withdraw(name);
+      const [title, own] = namedIn([name, value]);
+      withdraw([name, value]);
       if (USES.includes(name)) takeOutOfFolder(value);
       if (USES.includes(name) && election.items.some(item => item.name === value)) {
         for (const item of election.items.filter(one => one.name === value)) item.use = name;
-      } else if (fieldNames().includes(name)) election.fields[name] = value;
+      } else if (agenda().some(question => question.title === title && questionFieldNames(question).includes(name))) putQuestionField(title, name, own);
+      else if (!title && fieldNames().includes(name)) election.fields[name] = value;
       else rest.push([name, value]);
     }
     if (rest.length > 0) election.choices.push({ options: rest, meaning, fate, columns });
@@ -266,7 +290,7 @@ export const EXAMPLES = {
   senate: { fields: { date: "1999-09-17", "second-date": "1999-09-17" }, files: { ballots: "votes", second: "second-round", electors: "voters" } },
 };
 
-const reset = () => Object.assign(election, { items: [], fields: {}, choices: [], corrections: [], isExample: false });
+const reset = () => Object.assign(election, { items: [], fields: {}, choices: [], corrections: [], isExample: false, questions: [], questionFields: new Map() });
 
 /** Begins anew, with nothing or with the files that `saylau example` writes. @param {string} [kind] */
 export async function begin(kind) {

@@ -27,7 +27,9 @@ type Asked =
 interface Lists { version: string; kinds: string[]; laws: string[]; rules: string[]; roles: string[] }
 interface Column { position: number; header: string; role: string; guessed: boolean }
 interface Row { file: string; line: number; takenFor: string; station: string; cells: string[] }
-interface ReadTable { files: string[]; sheet: string | null; sheets: string[]; columns: Column[]; rows: Row[]; areTotals: boolean; isTurned: boolean; isCut: boolean }
+/** One of several questions on a ballot. */
+interface Asking { title: string; isMotion: boolean }
+interface ReadTable { files: string[]; sheet: string | null; sheets: string[]; columns: Column[]; rows: Row[]; areTotals: boolean; isTurned: boolean; isCut: boolean; questions: Asking[] }
 interface Paper { contest: string; constituency: string; title: Worded; place: Worded; votes: Worded<[string, number][]> }
 interface Finding {
   code: string; text: Worded; help: Worded; warning: boolean; blocking: boolean;
@@ -36,7 +38,7 @@ interface Finding {
   values: Record<string, Record<string, unknown>> | null;
 }
 interface Warnings { count: number; first: Finding[] }
-interface Reading { tables: ReadTable[]; papers: Paper[]; looseEnds: Finding[]; lines: Worded; namesVoters: boolean }
+interface Reading { tables: ReadTable[]; papers: Paper[]; looseEnds: Finding[]; lines: Worded; namesVoters: boolean; decimals: number }
 interface Answer { options: Setting[]; meaning: Worded; complete: boolean }
 interface Question { text: Worded; choose: number; answers: Answer[] }
 interface InputError { text: Worded; help: Worded; file: string; line: number | null; written: string | null; sheets: string[] }

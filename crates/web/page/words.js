@@ -31,6 +31,9 @@ export const words = () => WORDS[language()];
 /** @param {number} number */
 export const whole = number => number.toLocaleString(locale(language()));
 
+/** A sum of weights, from its units of the last decimal place. @param {number} units @param {number} places */
+export const weight = (units, places) => (units / 10 ** places).toLocaleString(locale(language()), { minimumFractionDigits: places, maximumFractionDigits: places });
+
 /** @param {number} bytes */
 export function size(bytes) {
   const power = Math.min(Math.floor(Math.log10(Math.max(bytes, 1)) / 3), 3);

@@ -1,8 +1,7 @@
 //! Builds the JSON replies. Each text is sent in all languages, so that switching the language needs no recount.
 
 use saylau_i18n::message::Message;
-use saylau_ingest::import::Shape;
-use saylau_ingest::import::{ColumnReading, ImportError, Role, RowReading, TableReading, joined};
+use saylau_ingest::import::{ColumnReading, ImportError, Role, RowReading, Shape, TableReading, joined};
 use saylau_job::{Answer, BallotPaper, ElectionResult, Error, Finding, Question, Reading, Verification};
 use saylau_sources::error::Error as InputError;
 use saylau_tally::law::Edition;
@@ -52,6 +51,7 @@ pub(crate) fn reading(reading: &Reading) -> Value {
         "looseEnds": reading.loose_ends().iter().map(finding).collect::<Value>(),
         "lines": lines(reading.summary().iter().cloned()),
         "namesVoters": reading.names_voters(),
+        "decimals": reading.weight_decimals(),
     })
 }
 
@@ -79,6 +79,7 @@ fn table(table: &TableReading) -> Value {
         "areTotals": matches!(table.shape, Some(Shape::Long | Shape::Wide)),
         "isCut": is_truncated,
         "isTurned": table.is_turned,
+        "questions": table.questions.iter().map(|own| json!({ "title": own.title, "isMotion": own.is_motion })).collect::<Value>(),
         "columns": columns.iter().map(column).collect::<Value>(),
         "rows": table.rows.iter().map(row).collect::<Value>(),
     })

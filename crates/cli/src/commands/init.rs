@@ -8,8 +8,8 @@ use saylau_i18n::{Words, tr};
 use saylau_ingest::Digests;
 use saylau_job::paths::{already_exists_error, strip_extensions};
 use saylau_job::{ElectionSetup, NewContest, NewOption, Plan, Purpose, Reading, election_folder, validate};
+use saylau_tally::Kind;
 use saylau_tally::text::{Language, visible};
-use saylau_tally::{Kind, Rule};
 use serde_json::{Value, json};
 
 use crate::arguments::{LangArg, certify_command, unused_sibling_path};
@@ -132,8 +132,11 @@ fn init_without_files(arguments: &Arguments, out: &Path, date: Date) -> Result<E
     if rule_args.threshold_in.is_some() || !rule_args.list_threshold.is_empty() || !rule_args.others.is_empty() {
         return Err(msg!("options-need-votes").into());
     }
+    if !election.choices().questions.is_empty() {
+        return Err(msg!("questions-need-files").into());
+    }
     validate::check_ranked_options(election.choices())?;
-    if rule_args.rule.is_some_and(Rule::is_ranked) {
+    if rule_args.has_ranked_rule() {
         return Err(msg!("ranked-needs-ballots").into());
     }
     if rule_args.kind == Kind::Majilis {

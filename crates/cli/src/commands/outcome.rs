@@ -38,8 +38,9 @@ impl OutcomeArgs {
     /// Returns `true` if any option requires deciding who is elected.
     pub(crate) fn wants_outcome(&self) -> bool {
         let ElectionArgs { rule_args, date, law, title, decisions, .. } = &self.election_args;
-        let RuleArgs { seats, threshold, base, method, .. } = rule_args;
-        let has_rule_options = seats.is_some() || threshold.is_some() || base.is_some() || method.is_some();
+        let RuleArgs { seats, threshold, base, method, quorum, .. } = rule_args;
+        let has_rule_options =
+            !(seats.is_empty() && threshold.is_empty() && base.is_empty()) || method.is_some() || quorum.is_some();
         let has_page_options = date.is_some() || law.is_some() || title.is_some() || self.page.is_some() || self.steps;
         rule_args.has_kind_or_rule() || has_rule_options || decisions.has_any() || has_page_options
     }

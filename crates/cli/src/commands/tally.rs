@@ -14,10 +14,10 @@ use saylau_job::validate::{check_duplicate_ballots, require_complete, require_se
 use saylau_job::{Plan, Purpose, Question, Reading};
 use saylau_record::tables::cell::escape;
 use saylau_report::{Abstentions, Documents, FindingMessage, finding_messages, outcome_csv, rctab_summaries};
-use saylau_tally::Rule;
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{BallotOption, Constituency, Contest};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
+use saylau_tally::mapping::weight_decimals;
 use saylau_tally::text::{Id, Language, is_control, visible};
 use serde::{Serialize, Serializer};
 use serde_json::json;
@@ -82,7 +82,7 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
     }
     let (words, output_format) =
         (Words::new((*lang).into()), if arguments.json { Format::Json } else { arguments.format });
-    let may_be_ranked = is_stored || outcome.election_args.rule_args.rule.is_some_and(Rule::is_ranked);
+    let may_be_ranked = is_stored || outcome.election_args.rule_args.has_ranked_rule();
     if matches!(output_format, Format::Rctab) && !may_be_ranked {
         return Err(msg!("rctab-needs-ranked-rule").into());
     }
@@ -266,6 +266,7 @@ fn title(contest: &Contest, constituency: &Constituency, language: Language) -> 
 
 fn write_table(mut out: impl Write, loaded: &Loaded, words: &Words) -> Result<(), Failure> {
     let (sums, language) = (constituency_totals(loaded)?, words.language());
+    let words = &words.with_decimals(weight_decimals(&loaded.mappings));
     let complete_stations = loaded
         .expected
         .iter()
@@ -287,7 +288,7 @@ fn write_table(mut out: impl Write, loaded: &Loaded, words: &Words) -> Result<()
         for (option, votes) in &options {
             let share = if all > 0 { numbers::percent(**votes, all, language) } else { String::new() };
             let name = sanitise(option.name.get(language));
-            writeln!(out, "{:>15} {share:>9}  {name}", numbers::whole(**votes, language))?;
+            writeln!(out, "{:>15} {share:>9}  {name}", words.votes(**votes))?;
         }
         let abstentions = Abstentions::new(&loaded.mappings, &contest.id);
         for (account, figure) in accounts(count) {
@@ -299,7 +300,7 @@ fn write_table(mut out: impl Write, loaded: &Loaded, words: &Words) -> Result<()
                 Account::Overvoted if count.account(Account::Invalid).is_none() => tr!(words, "tally-overvoted"),
                 _ => words.message(&abstentions.account_key(account)),
             };
-            writeln!(out, "{:>15} {:9}  ({account})", numbers::whole(figure, language), "")?;
+            writeln!(out, "{:>15} {:9}  ({account})", words.votes(figure), "")?;
         }
         let base = (all > 0).then(|| tr!(words, "base-of-votes", base = all));
         if let Some(note) =

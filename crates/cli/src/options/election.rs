@@ -2,6 +2,7 @@
 
 use std::path::PathBuf;
 
+use clap::builder::PossibleValuesParser;
 use jiff::civil::Date;
 use saylau_ingest::import::DraftChoices;
 use saylau_job::Election;
@@ -10,6 +11,7 @@ use saylau_tally::{Kind, Rule};
 use super::ballots::BallotArgs;
 use super::decisions::DecisionArgs;
 use super::limits::max_bytes;
+use super::per_question::{AfterName, PerQuestion};
 use super::ranked::RankedArgs;
 use super::{WithOptions, enum_parser};
 use crate::arguments::{parse_date, parse_positive};
@@ -77,15 +79,15 @@ pub(crate) struct InputArgs {
 /// Options that describe the contests and columns of input files.
 #[derive(Clone, clap::Args)]
 pub(crate) struct ColumnArgs {
-    /// Read only this contest
+    /// Read only the contest with this in its title
     #[arg(long, value_name = "NAME", allow_hyphen_values = true)]
     pub(crate) contest: Option<String>,
     /// The role of columns, by position or header: station=1,3 or option=22-28 or in_boxes=10,11 or "choice=Vote for"
     #[arg(long = "column", value_name = "ROLE=COLUMNS")]
     pub(crate) columns: Vec<String>,
     /// The number of votes per voter, if not in the files; `any` for approval voting
-    #[arg(long, value_name = "N", value_parser = |text: &str| if text == "any" { Ok(DraftChoices::ANY_NUMBER) } else { parse_positive(text) })]
-    pub(crate) votes_each: Option<u64>,
+    #[arg(long, value_name = "N", value_parser = AfterName(parse_votes_each))]
+    pub(crate) votes_each: Vec<PerQuestion<u64>>,
     /// Count an empty cell or a missing row as no votes
     #[arg(long, value_name = "zero", value_parser = ["zero"], hide_possible_values = true)]
     pub(crate) missing: Option<String>,
@@ -100,22 +102,27 @@ fn parse_filter(text: &str) -> Result<String, &'static str> {
     pair.map(|_| text.to_owned()).ok_or("write the column and the value with = between them, such as status=cancelled")
 }
 
+fn parse_votes_each(text: &str) -> Result<u64, &'static str> {
+    if text == "any" { Ok(DraftChoices::ANY_NUMBER) } else { parse_positive(text) }
+}
+
 /// Options that select the law or voting rule.
 #[derive(Clone, clap::Args)]
 pub(crate) struct RuleArgs {
     /// The kind of election in Kazakhstan; `custom` uses --rule
     #[arg(long, value_parser = enum_parser(Kind::OF_ELECTION, Kind::name), default_value = "custom", overrides_with = "kind")]
     pub(crate) kind: Kind,
-    /// The voting rule, for an election outside the law of Kazakhstan
-    #[arg(long, value_parser = super::rules::rule_parser())]
-    pub(crate) rule: Option<Rule>,
+    /// The voting rule, for an election outside the law of Kazakhstan. `chair=majority` gives it for one question, named
+    /// by a part of its title or the number of its column. --seats, --threshold, --base and --votes-each can name one too
+    #[arg(long, value_name = "RULE", value_parser = AfterName(super::rules::rule_parser()))]
+    pub(crate) rule: Vec<PerQuestion<Rule>>,
     /// The number of seats per contest, unless given in its title. Lists may instead have a `seats` column next to
     /// `constituency`
-    #[arg(long, value_name = "N", value_parser = parse_positive)]
-    pub(crate) seats: Option<u64>,
+    #[arg(long, value_name = "N", value_parser = AfterName(parse_positive))]
+    pub(crate) seats: Vec<PerQuestion<u64>>,
     /// The required share: `7` for at least 7 per cent, `>50` for more than half, `>2/3`
     #[arg(long, value_name = "SHARE")]
-    pub(crate) threshold: Option<String>,
+    pub(crate) threshold: Vec<String>,
     /// Where the list threshold is applied; defaults to each constituency
     #[arg(long, value_parser = ["constituency", "nation"])]
     pub(crate) threshold_in: Option<String>,
@@ -129,8 +136,8 @@ pub(crate) struct RuleArgs {
     #[arg(long, value_name = "SHARE")]
     pub(crate) quorum: Option<String>,
     /// Whether shares under --rule are of all ballots or of valid votes (the default). The law of 1998 uses all ballots
-    #[arg(long, value_parser = ["ballots", "valid"])]
-    pub(crate) base: Option<String>,
+    #[arg(long, value_name = "BASE", value_parser = AfterName(PossibleValuesParser::new(["ballots", "valid"])))]
+    pub(crate) base: Vec<PerQuestion<String>>,
     /// How seats are allocated among lists; for stv, scotland or portland
     #[arg(long, value_parser = ["largest-remainders", "d-hondt", "sainte-lague", "scotland", "portland"])]
     pub(crate) method: Option<String>,
@@ -139,7 +146,12 @@ pub(crate) struct RuleArgs {
 impl RuleArgs {
     /// Returns `true` if a kind or a rule was given.
     pub(crate) fn has_kind_or_rule(&self) -> bool {
-        self.kind != Kind::Custom || self.rule.is_some()
+        self.kind != Kind::Custom || !self.rule.is_empty()
+    }
+
+    /// Returns `true` if some question is counted in rounds.
+    pub(crate) fn has_ranked_rule(&self) -> bool {
+        self.rule.iter().any(|rule| rule.value.is_ranked())
     }
 }
 
@@ -154,7 +166,7 @@ pub(crate) fn election_from_files(
         .with_files(Election::ballots, files)
         .with("contest", &columns.contest)
         .with("column", &columns.columns)
-        .with("votes-each", columns.votes_each)
+        .with("votes-each", &columns.votes_each)
         .with("encoding", &input.encoding)
         .with("member", &input.member)
         .with("sheet", &input.sheet)
@@ -172,7 +184,7 @@ impl ElectionArgs {
             &self.rule_args;
         let election = election_from_files(files, &self.column_args, &self.input_args, self.profile.as_deref())
             .option("kind", kind.name())
-            .with("rule", rule.map(Rule::name))
+            .with("rule", rule)
             .with("seats", seats)
             .with("threshold", threshold)
             .with("base", base)

@@ -6,14 +6,16 @@ pub(crate) mod decisions;
 pub(crate) mod election;
 pub(crate) mod limits;
 pub(crate) mod patterns;
+mod per_question;
 pub(crate) mod ranked;
 pub(crate) mod repeated;
 pub(crate) mod rules;
 pub(crate) mod secrecy;
-use clap::builder::{PossibleValuesParser, TypedValueParser};
-use saylau_job::{Election, Input};
 use std::fmt::Display;
 use std::path::PathBuf;
+
+use clap::builder::{PossibleValuesParser, TypedValueParser};
+use saylau_job::{Election, Input};
 
 /// Builder methods that set an election option once per value, which may be zero times.
 pub(crate) trait WithOptions {

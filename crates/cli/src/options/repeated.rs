@@ -2,9 +2,11 @@
 //!
 //! clap rejects most repeated options itself, and `saylau-job` checks those that accumulate.
 
+use std::collections::BTreeMap;
 use std::ffi::OsString;
 use std::path::Path;
 
+use saylau_ingest::import::{DraftChoices, split_name};
 use saylau_job::contradiction;
 use saylau_report::shell_word;
 
@@ -16,15 +18,18 @@ use crate::exit::Failure;
 const OPTIONS: [&str; 7] =
     ["--kind", "--date", "--second-date", "--threads", "--message-format", "--color", "--max-bytes"];
 
-/// Returns an error if the command line gives one of these options two different values.
+/// Returns an error if the command line gives one of these options, or an option of one question, two different values.
 pub(crate) fn check(arguments: &[OsString]) -> Result<(), Failure> {
     let normalize = |value: &str| parse_date(value).map_or_else(|_| value.to_owned(), |date| date.to_string());
-    for option in OPTIONS {
-        let mut values = option_values(arguments, option);
-        let Some(first) = values.next() else { continue };
-        if let Some(second) = values.find(|value| normalize(value) != normalize(first)) {
-            let [first, second] = [first, second].map(|value| format!("{option} {}", shell_word(Path::new(value))));
-            return Err(contradiction(&first, &second).into());
+    let per_question = DraftChoices::PER_QUESTION.map(|name| format!("--{name}"));
+    for option in OPTIONS.into_iter().chain(per_question.iter().map(String::as_str)) {
+        let mut by_name = BTreeMap::new();
+        for second in option_values(arguments, option) {
+            let first = *by_name.entry(split_name(second).0).or_insert(second);
+            if normalize(first) != normalize(second) {
+                let [first, second] = [first, second].map(|value| format!("{option} {}", shell_word(Path::new(value))));
+                return Err(contradiction(&first, &second).into());
+            }
         }
     }
     Ok(())

@@ -10,6 +10,7 @@ use std::{fs, iter};
 use clap::{Arg, ArgAction, Command};
 use dialoguer::Input;
 use saylau_i18n::message::msg;
+use saylau_ingest::import::{DraftChoices, split_name};
 use saylau_job::{Answer, Question, contradicts};
 use saylau_tally::text::{Language, visible};
 
@@ -230,7 +231,9 @@ fn replaces(command: &Command, (name, value): (&str, &str), (earlier, earlier_va
     let (Some(option), Some(earlier_name)) = (find_option(command, name), earlier.get_long()) else { return false };
     let is_repeatable = matches!(option.get_action(), ArgAction::Append);
     let excludes = |one, other| command.get_arg_conflicts_with(one).contains(&other);
-    (option == earlier && (!is_repeatable || value == earlier_value))
+    let is_same_question =
+        DraftChoices::PER_QUESTION.contains(&name) && split_name(value).0 == split_name(earlier_value).0;
+    (option == earlier && (!is_repeatable || value == earlier_value || is_same_question))
         || excludes(option, earlier)
         || excludes(earlier, option)
         || matches!((name, earlier_name), ("kind", "rule") | ("rule", "kind"))

@@ -24,8 +24,7 @@ pub(crate) fn plan_lines(plan: &Plan, language: Language) -> Vec<String> {
 
 /// Like [`plan_lines`], followed by the ballot papers if the files contain ballots.
 pub(crate) fn detailed_lines(reading: &Reading, language: Language) -> Vec<String> {
-    let papers =
-        reading.has_explicit_papers().map(|is_closed| paper_lines(is_closed, reading.ballot_papers(), language));
+    let papers = reading.has_explicit_papers().map(|is_closed| paper_lines(is_closed, reading, language));
     let lines = reading.lines(language).into_iter().map(|line| visible(line).into_owned());
     lines.chain(papers.into_iter().flatten()).collect()
 }
@@ -61,7 +60,8 @@ pub(crate) fn warnings(reading: &Reading, language: Language) -> Vec<String> {
 }
 
 /// Formats the ballot papers with their votes, one per line.
-fn paper_lines(is_closed: bool, all: &[BallotPaper], language: Language) -> Vec<String> {
+fn paper_lines(is_closed: bool, reading: &Reading, language: Language) -> Vec<String> {
+    let all = reading.ballot_papers();
     let heading = if is_closed { msg!("label-ballot-paper") } else { msg!("label-found-ballot-paper") };
     let mut lines = vec![heading.get(language).to_owned()];
     for contest in all.chunk_by(|left, right| left.contest() == right.contest()) {
@@ -69,10 +69,9 @@ fn paper_lines(is_closed: bool, all: &[BallotPaper], language: Language) -> Vec<
             let title = (contest.len() < all.len()).then(|| paper.title(language));
             let place = (contest.len() > 1).then(|| paper.place(language));
             let heading = title.into_iter().chain(place).collect::<Vec<_>>().join(", ");
-            let votes = paper
-                .votes(language)
-                .into_iter()
-                .map(|(name, votes)| format!("{name} — {}", numbers::whole(votes, language)));
+            let votes = paper.votes(language).into_iter().map(|(name, votes)| {
+                format!("{name} — {}", numbers::decimal(votes, reading.weight_decimals(), language))
+            });
             let votes = votes.collect::<Vec<_>>().join("; ");
             let separator = if heading.is_empty() || votes.is_empty() { "" } else { ": " };
             let line = heading + separator + &votes;

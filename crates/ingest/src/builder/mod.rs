@@ -20,6 +20,7 @@ use crate::count::decided::Decided;
 use crate::count::files::{Digests, Files};
 use crate::import::{
     Answer, Argument, DraftChoices, ImportError, Imported, Question, ReadOptions, Request, import_with, invalid_value,
+    split_name,
 };
 use crate::questions::{Check, check_voters};
 
@@ -48,7 +49,8 @@ pub struct Import {
     runoff_files: Vec<CsvFile>,
     runoff_date: Option<Date>,
     reading: ReadOptions,
-    votes_each: Option<u64>,
+    /// The votes of each voter, and the options that are given for one question.
+    choices: DraftChoices,
     /// The ballot paper of each constituency. The key `None` applies to all constituencies.
     papers: BTreeMap<Option<String>, Vec<String>>,
     /// The number of eligible voters in the whole nation.
@@ -79,7 +81,7 @@ impl Import {
             runoff_files: Vec::new(),
             runoff_date: None,
             reading: ReadOptions::default(),
-            votes_each: None,
+            choices: DraftChoices::default(),
             papers: BTreeMap::new(),
             voters: None,
             local_voters: BTreeMap::new(),
@@ -192,12 +194,16 @@ impl Import {
 
     /// Sets an option of `saylau certify` by its name, without the dashes: `column`, `header`, `encoding`, `member`,
     /// `sheet`, `contest`, `only`, `skip`, `same`, `invalid`, `keep`, `missing`, `confirm`, `strict`, `others`,
-    /// `lot`, `votes-each` or `second-date`. An invalid name or value is reported by [`read`](Self::read).
+    /// `lot`, `votes-each` or `second-date`. `rule`, `seats`, `threshold` and `base` can be set for one question, as in
+    /// `option("seats", "Board=2")`. An invalid name or value is reported by [`read`](Self::read).
     pub fn option(mut self, name: &str, value: &str) -> Self {
         let result = match name {
             "others" => return Self { list_settings: self.list_settings.others(value), ..self },
             "lot" => return self.lot(value),
-            "votes-each" => DraftChoices::parse_votes_each(value).map(|each| self.votes_each = Some(each)),
+            "votes-each" => self.choices.set(name, value),
+            _ if DraftChoices::PER_QUESTION.contains(&name) && split_name(value).0.is_some() => {
+                self.choices.set(name, value)
+            }
             "second-date" => {
                 value.parse().map(|date| self.runoff_date = Some(date)).map_err(|_| invalid_value(name, value))
             }
@@ -263,6 +269,7 @@ impl Import {
             edition: self.edition,
             rule: self.rule()?,
             has_local_seats: !self.seats.is_empty(),
+            asks_for_rules: true,
             ..Request::new(&files, self.choices()?, &self.reading, &passes)
         };
         let Imported { mut draft, files, count, lacks_second_date, .. } =

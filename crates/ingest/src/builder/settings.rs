@@ -29,15 +29,26 @@ impl Import {
             ContestKind::Referendum { .. } | ContestKind::Maslikhat { .. } => return Err(unsupported()),
             ContestKind::Custom(_) => Kind::Custom,
         };
-        let (rule, seats) = match self.kind {
-            ContestKind::Custom(CustomRule::Plurality { seats }) => (Some(Rule::Plurality), Some(seats)),
-            ContestKind::Custom(CustomRule::PartyList { seats, .. }) => (Some(Rule::PartyList), Some(seats)),
-            ContestKind::Custom(CustomRule::Majority { .. }) => (Some(Rule::Majority), None),
-            ContestKind::Custom(CustomRule::Question { .. }) => (Some(Rule::Question), None),
-            _ => (None, None),
-        };
-        let (date, title, votes_each) = (Some(self.date), self.title.clone(), self.votes_each);
-        Ok(DraftChoices { kind, rule, seats, votes_each, date, title, ..DraftChoices::default() })
+        let mut choices =
+            DraftChoices { kind, date: Some(self.date), title: self.title.clone(), ..self.choices.clone() };
+        let DraftChoices { rule, seats, threshold, base, method, .. } = &mut choices;
+        match self.kind {
+            ContestKind::Custom(CustomRule::Plurality { seats: own }) => {
+                (*rule, *seats) = (Some(Rule::Plurality), Some(own));
+            }
+            ContestKind::Custom(CustomRule::PartyList { seats: own, bar, base: of, method: by }) => {
+                (*rule, *seats, *threshold, *base, *method) =
+                    (Some(Rule::PartyList), Some(own), bar, Some(of), Some(by.into()));
+            }
+            ContestKind::Custom(CustomRule::Majority { bar, base: of, .. }) => {
+                (*rule, *threshold, *base) = (Some(Rule::Majority), Some(bar), Some(of));
+            }
+            ContestKind::Custom(CustomRule::Question { bar, base: of, .. }) => {
+                (*rule, *threshold, *base) = (Some(Rule::Question), Some(bar), Some(of));
+            }
+            _ => {}
+        }
+        Ok(choices)
     }
 
     /// Returns the lines of all ballot papers. If constituencies have their own, each begins with the shared names.

@@ -26,6 +26,7 @@ use super::inputs::Inputs;
 use super::rankings::{LatestVotes, RankingTotals};
 use super::readers::source_rows::{IdentifiedBy, NumberedBallot, Origin, Protocol, RejectedRow, SourceRows, Tally};
 use super::readers::versions::select_version;
+use super::repeated_voters::{self, Response};
 use super::scope::{Located, Scope};
 use super::unstated::station_figure;
 
@@ -238,11 +239,8 @@ impl Assembler<'_> {
             .chunk_by(|(_, a), (_, b)| (a.contest, &a.within, &a.number) == (b.contest, &b.within, &b.number))
             .filter(|duplicates| duplicates.len() > 1)
         {
-            let counted = if duplicates[0].1.identified_by == IdentifiedBy::Voter(Some(Keep::Last)) {
-                duplicates.len() - 1
-            } else {
-                0
-            };
+            let chosen = self.choose_duplicate(duplicates);
+            let counted = chosen.unwrap_or(0);
             let kept = self.format_location(duplicates[counted].1.origin);
             for (reading, ballot) in duplicates[..counted].iter().chain(&duplicates[counted + 1..]) {
                 let not_counted = || Error::internal("a ballot was never counted");
@@ -260,6 +258,9 @@ impl Assembler<'_> {
                     IdentifiedBy::Number => Reason::new(Code::BallotRepeated)
                         .text("ballot", String::from_utf8_lossy(&ballot.number))
                         .text("first", &kept),
+                    IdentifiedBy::Voter(Some(keep)) if chosen.is_none() => {
+                        Reason::new(Code::VoterRepeated).text("counted", &kept).text("keep", keep.name())
+                    }
                     IdentifiedBy::Voter(Some(Keep::First | Keep::Last)) => {
                         Reason::new(Code::AnswerNotCounted).text("counted", &kept)
                     }
@@ -273,6 +274,21 @@ impl Assembler<'_> {
             }
         }
         Ok(removed)
+    }
+
+    /// Returns the index of the one of `duplicates` that counts, or `None` if their times should show it and do not.
+    fn choose_duplicate(&self, duplicates: &[(usize, NumberedBallot)]) -> Option<usize> {
+        let IdentifiedBy::Voter(Some(keep @ (Keep::First | Keep::Last))) = duplicates[0].1.identified_by else {
+            return Some(0);
+        };
+        let responses = duplicates.iter().map(|(_, ballot)| {
+            let SourceFile { file, source } = self.inputs.source_files[ballot.origin.source_file];
+            Some(Response { ballot, file, times: self.scope.settings.sources[source].ballots.form.as_ref()?.time? })
+        });
+        match responses.collect::<Option<Vec<_>>>() {
+            Some(responses) => repeated_voters::choose(&responses, keep == Keep::Last),
+            None => Some(if keep == Keep::Last { duplicates.len() - 1 } else { 0 }),
+        }
     }
 
     /// Returns the sort key for a voter's rows. The rows of a form under the revised rules are ordered by line, even if

@@ -25,6 +25,7 @@ pub(crate) mod premises;
 pub(crate) mod rankings;
 pub(crate) mod readers;
 pub(crate) mod register;
+mod repeated_voters;
 pub(crate) mod row_set;
 pub(crate) mod scope;
 pub(crate) mod secrecy;

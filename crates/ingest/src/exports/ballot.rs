@@ -2,12 +2,11 @@
 
 use std::collections::HashMap;
 
+use saylau_i18n::message::Message;
 use saylau_manifest::SourceFlags;
 use saylau_sources::error::Error;
-use saylau_sources::sheet::{Row, Sheet};
-
-use saylau_i18n::message::Message;
 use saylau_sources::reason::Reason;
+use saylau_sources::sheet::{Row, Sheet};
 
 /// A contest as an export defines it.
 #[derive(Clone, Default)]
@@ -142,6 +141,8 @@ pub(crate) struct Marks {
     pub passed_over: Vec<(u64, Option<usize>)>,
     /// Whether the contest has a mark that does not count.
     pub voided: bool,
+    /// Whether the voter says that they abstain.
+    pub abstains: bool,
     /// The voting system's own ruling, if it rejected the marks.
     pub verdict: Option<Verdict>,
     /// Whether the marks are raw scanner output that has not been adjudicated.

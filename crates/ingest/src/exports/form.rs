@@ -138,6 +138,7 @@ fn has_numbers_for_names(question: &Question, row: &Row) -> bool {
 enum CellMeaning<'t> {
     Text(&'t str),
     Blank,
+    Abstained,
     Void(Verdict),
     Absent,
 }
@@ -170,7 +171,8 @@ impl<'f> FormReader<'f> {
         if header.is_empty() {
             names.resize(names.len().max(below.first().map_or(0, Vec::len)), String::new());
         }
-        let own = form.voter.iter().chain(form.weight.iter().map(|weight| &weight.column)).map(|column| column.0);
+        let own = form.voter.iter().chain(form.weight.iter().map(|weight| &weight.column));
+        let own = own.chain(form.time.iter().map(|time| &time.column)).map(|column| column.0);
         let last = form.questions.iter().flat_map(Question::positions).chain(own).max().unwrap_or(0);
         // Without a header, the first ballot may have fewer names than the others.
         let is_wider =
@@ -187,6 +189,7 @@ impl<'f> FormReader<'f> {
             let same = question.same.iter().map(|(cell, meant)| (cell, CellMeaning::Text(meant)));
             let others = [
                 (&question.blank, CellMeaning::Blank),
+                (&question.abstained, CellMeaning::Abstained),
                 (&question.invalid, CellMeaning::Void(Verdict::Invalid)),
                 (&question.overvoted, CellMeaning::Void(Verdict::Overvoted)),
                 (&question.absent, CellMeaning::Absent),
@@ -291,6 +294,7 @@ impl<'f> FormReader<'f> {
                         marks.votes.into_iter().for_each(|vote| known.add_vote(vote));
                         known.passed_over.extend(marks.passed_over);
                         known.verdict = known.verdict.or(marks.verdict);
+                        known.abstains |= marks.abstains;
                         clear_if_invalid(known);
                     }
                     // Drop the column, as it would point at a cell of another row.
@@ -383,6 +387,7 @@ impl ContestRegistry {
                     }
                     (said, _) => {
                         is_absent |= matches!(said, CellMeaning::Absent);
+                        marks.abstains |= matches!(said, CellMeaning::Abstained);
                         continue;
                     }
                 };

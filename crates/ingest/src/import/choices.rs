@@ -7,6 +7,9 @@ use saylau_tally::law::Edition;
 use saylau_tally::rules::ranked::{SkippedRanks, Slip, Ties};
 use saylau_tally::{Base, Kind, Rule, Threshold};
 
+use super::options::{invalid_value, parse_threshold, require_percent, split_name};
+use crate::dictionary::cells::figure;
+
 /// The kind, date and rule of an election.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DraftChoices {
@@ -32,6 +35,8 @@ pub struct DraftChoices {
     pub id: Option<String>,
     /// The election's title; defaults to that of its kind.
     pub title: Option<String>,
+    /// The options that are given for one question each, with the name that they give it.
+    pub questions: Vec<(String, DraftChoices)>,
 }
 
 /// The settings of a ranked rule that the user states.
@@ -70,14 +75,66 @@ impl DraftChoices {
     /// The value of `votes_each` for approval voting, where a voter may mark any number of candidates.
     pub const ANY_NUMBER: u64 = 1_000_000;
 
-    /// Parses the value of `--votes-each`.
+    /// The options that can be given for one question, as `NAME=VALUE`.
+    pub const PER_QUESTION: [&str; 5] = ["rule", "seats", "threshold", "base", "votes-each"];
+
+    /// Sets one of the [`PER_QUESTION`](Self::PER_QUESTION) options, for the question that `text` names or else for
+    /// all others.
     ///
     /// # Errors
     ///
-    /// Returns an error unless `text` is a positive number or `any`.
-    pub fn parse_votes_each(text: &str) -> Result<u64, Message> {
-        let number = if text == "any" { Some(Self::ANY_NUMBER) } else { crate::dictionary::cells::figure(text) };
-        number.filter(|number| *number > 0).ok_or_else(|| super::invalid_value("votes-each", text))
+    /// Returns an error if `option` is none of them, or does not accept `text`.
+    pub fn set(&mut self, option: &str, text: &str) -> Result<(), Message> {
+        let ((name, value), invalid) = (split_name(text), || invalid_value(option, text));
+        let positive = || figure(value).filter(|number| *number > 0).ok_or_else(invalid);
+        let own = match name {
+            Some(name) => self.question_mut(name),
+            None => self,
+        };
+        match option {
+            "rule" => own.rule = Some(*Rule::DECIDING.iter().find(|rule| rule.name() == value).ok_or_else(invalid)?),
+            "seats" => own.seats = Some(positive()?),
+            "threshold" => {
+                let threshold = parse_threshold(option, text, value)?;
+                own.threshold =
+                    Some(if name.is_some() { require_percent(option, value, threshold)? } else { threshold });
+            }
+            "base" => own.base = Some(toml::Value::from(value).try_into().map_err(|_| invalid())?),
+            "votes-each" => own.votes_each = Some(if value == "any" { Self::ANY_NUMBER } else { positive()? }),
+            _ => return Err(msg!("unknown-option", option)),
+        }
+        Ok(())
+    }
+
+    /// Returns the options of the question with this name, adding it if it is new.
+    pub fn question_mut(&mut self, name: &str) -> &mut Self {
+        let index = self.questions.iter().position(|(other, _)| other == name).unwrap_or_else(|| {
+            self.questions.push((name.to_owned(), Self::default()));
+            self.questions.len() - 1
+        });
+        &mut self.questions[index].1
+    }
+
+    /// Returns `true` if some question is given a rule by its name.
+    pub fn has_named_rules(&self) -> bool {
+        self.questions.iter().any(|(_, own)| own.rule.is_some())
+    }
+
+    /// Returns the options that are set and that only some rules use, by their names.
+    pub(super) fn rule_options(&self) -> impl Iterator<Item = &'static str> + use<> {
+        let options = [
+            ("seats", self.seats.is_some_and(|seats| seats != 1)),
+            ("threshold", self.threshold.is_some()),
+            ("base", self.base.is_some()),
+            ("votes-each", self.votes_each.is_some()),
+            ("method", self.method.is_some()),
+        ];
+        options.into_iter().filter_map(|(name, is_set)| is_set.then_some(name))
+    }
+
+    /// Returns the first option that is set and that `rule` does not use.
+    pub fn unused_by(&self, rule: Rule) -> Option<&'static str> {
+        self.rule_options().find(|option| !uses(rule, option))
     }
 
     /// Returns the keys of `rule` other than its seats, with the default for each setting that is not stated.
@@ -109,7 +166,7 @@ impl DraftChoices {
 
     /// Returns `true` if a kind or a rule was given, so that the count decides an outcome.
     pub fn decides(&self) -> bool {
-        self.kind != Kind::Custom || self.rule.is_some()
+        self.kind != Kind::Custom || self.rule.is_some() || self.has_named_rules()
     }
 
     /// Returns `true` if the vote is on a question with the answers yes and no.
@@ -139,6 +196,16 @@ impl DraftChoices {
             Kind::Maslikhat => law.is_some_and(|law| law.maslikhat_lists().is_some()),
             _ => false,
         }
+    }
+}
+
+/// Returns `true` if `rule` uses the option with this name.
+pub(super) fn uses(rule: Rule, option: &str) -> bool {
+    match option {
+        "seats" => matches!(rule, Rule::PartyList | Rule::Plurality | Rule::Stv),
+        "method" => matches!(rule, Rule::PartyList | Rule::Stv),
+        "votes-each" => !rule.is_ranked(),
+        _ => matches!(rule, Rule::PartyList | Rule::Majority | Rule::Question),
     }
 }
 

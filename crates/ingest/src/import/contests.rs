@@ -9,6 +9,7 @@ use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
 use saylau_tally::{Kind, Rule};
 
+use super::agenda::{self, Item, Terms};
 use super::paper::{Meaning, Paper};
 use super::papers::OtherContests;
 use super::votes::Vote;
@@ -16,7 +17,7 @@ use super::{Answer, Argument, ImportError, Request, Role, group_by, places};
 use crate::count::row_set::RowSet;
 use crate::dictionary::names::{has_initials, is_contender, is_mixed_case, kazakh_letters, key};
 use crate::dictionary::words;
-use crate::questions::asker::Confirm;
+use crate::questions::asker::{Confirm, question_subject};
 use crate::questions::{Asker, Check, listed};
 use crate::table::{Shape, Table};
 
@@ -74,6 +75,16 @@ impl Part<'_> {
         with_votes.filter_map(|(label, _)| self.name(*label)).filter(|name| is_contender(name))
     }
 
+    /// Returns the most names that one row marks, and the first such row.
+    pub(crate) fn most_choices(&self) -> Option<(usize, usize)> {
+        self.rows.iter().map(|row| (self.choices(row), row)).min_by_key(|(choices, _)| std::cmp::Reverse(*choices))
+    }
+
+    /// Returns the number of names that a row marks.
+    pub(crate) fn choices(&self, row: usize) -> usize {
+        self.vote.entries(row).filter(|(label, figure)| *figure > Some(0) && self.name(*label).is_some()).count()
+    }
+
     /// Returns the distinct cells of a column, each with its first row.
     pub(crate) fn cells(&self, column: usize) -> Vec<(&str, usize)> {
         places::distinct(self, &self.table.rows.columns[column])
@@ -113,6 +124,7 @@ pub(crate) struct Contest<'t> {
     pub title: Option<Message>,
     /// The kind, with [`Kind::Majilis`] resolved to one of its votes.
     pub kind: Kind,
+    pub terms: Terms,
     pub is_for_lists: bool,
     pub is_runoff: bool,
     /// The index of the first round.
@@ -133,9 +145,9 @@ pub(crate) struct Contest<'t> {
 
 impl Contest<'_> {
     /// Creates an empty contest for an election with one vote. That of the Majilis is then for lists.
-    pub(super) fn single_vote(request: &Request) -> Self {
-        let kind = if request.choices.kind == Kind::Majilis { Kind::MajilisList } else { request.choices.kind };
-        Self { kind, is_for_lists: request.choices.is_for_lists() || kind == Kind::MajilisList, ..Self::default() }
+    pub(super) fn single_vote(terms: Terms) -> Self {
+        let kind = if terms.choices.kind == Kind::Majilis { Kind::MajilisList } else { terms.choices.kind };
+        Self { kind, is_for_lists: terms.choices.is_for_lists() || kind == Kind::MajilisList, terms, ..Self::default() }
     }
 
     /// Returns `true` if the ballot papers come from the user or from the first round.
@@ -165,24 +177,27 @@ pub(crate) fn find<'t>(
         .flat_map(|(table, votes)| votes.iter().map(move |vote| (table, vote)))
         .flat_map(|(table, vote)| split(table, vote, paper, asker))
         .collect();
-    if let Some(wanted) = &request.reading.contest {
-        select(&mut parts, wanted)?;
-    }
-    unify_names(&mut parts, request, paper);
+    let terms = settle_terms(&mut parts, request, asker)?;
+    let is_motion =
+        |part: &Part| terms.get(&key(&part.title)).map_or(&request.choices, |own| &own.choices).is_question();
+    let (mut motions, mut others): (Vec<&mut Part>, Vec<&mut Part>) =
+        parts.iter_mut().partition(|part| is_motion(part));
+    unify_names(&mut motions, true, request, paper);
+    unify_names(&mut others, false, request, paper);
     let (runoffs, firsts): (Vec<Part>, Vec<Part>) = parts.into_iter().partition(|part| part.is_runoff);
     let is_lone_runoff = firsts.is_empty();
     let (firsts, runoffs) = if is_lone_runoff { (runoffs, firsts) } else { (firsts, runoffs) };
     let mut contests = if request.has_both_votes() {
         by_vote(firsts, request, paper, asker)
     } else {
-        by_title(firsts, request, asker)
+        by_title(firsts, &terms, request, asker)
     };
     if is_lone_runoff {
         for contest in &mut contests {
             (contest.is_runoff, contest.title) = (true, Some(msg!("title-second-round")));
         }
     }
-    add_runoffs(&mut contests, runoffs, request, asker);
+    add_runoffs(&mut contests, runoffs, asker);
     asker.finish()?;
     let count = contests.iter().filter(|contest| contest.follows.is_none()).count();
     for index in 0..contests.len() {
@@ -325,22 +340,35 @@ fn check_title(table: &Table, row: usize, column: usize, asker: &mut Asker) {
     }
 }
 
-/// Keeps the parts of the contest that `--contest` names.
-fn select(parts: &mut Vec<Part>, wanted: &str) -> Result<(), Message> {
-    if parts.iter().all(|part| part.title.is_empty()) {
-        return Err(msg!("contest-option-unneeded", wanted));
+/// Returns the terms of each contest by the key of its title. Keeps only the parts of the one that `--contest` names.
+fn settle_terms(
+    parts: &mut Vec<Part>,
+    request: &Request,
+    asker: &mut Asker,
+) -> Result<FxHashMap<String, Terms>, Message> {
+    let is_lone_runoff = parts.iter().all(|part| part.is_runoff);
+    let groups = group_by(parts.iter().filter(|part| is_lone_runoff || !part.is_runoff), |part| key(&part.title));
+    let items: Vec<Item> = groups.iter().map(|parts| Item::new(parts)).collect();
+    let keys: Vec<String> = groups.iter().map(|parts| key(&parts[0].title)).collect();
+    let terms = agenda::settle(&items, request)?;
+    if let Some(wanted) = &request.reading.contest {
+        if parts.iter().all(|part| part.title.is_empty()) {
+            return Err(msg!("contest-option-unneeded", wanted));
+        }
+        let index = agenda::find(&items, wanted)?;
+        for part in parts.extract_if(.., |part| key(&part.title) != keys[index]).filter(|part| !part.vote.is_only) {
+            part.vote.columns().into_iter().for_each(|column| asker.confirm(question_subject(part.table, column)));
+        }
     }
-    let contests = listed(parts.iter().map(|part| part.title.as_str()));
-    parts.retain(|part| key(&part.title) == key(wanted));
-    if parts.is_empty() { Err(msg!("contest-option-unknown", wanted, contests)) } else { Ok(()) }
+    Ok(keys.into_iter().zip(terms).collect())
 }
 
 /// Gives all spellings of a name, or of an answer, the one that has the most votes.
-fn unify_names(parts: &mut [Part], request: &Request, paper: &Paper) {
+fn unify_names(parts: &mut [&mut Part], are_motions: bool, request: &Request, paper: &Paper) {
     let confirmed = request.reading.same.iter().filter(|(written, name)| written == name);
     let confirmed: Vec<String> = confirmed.map(|(_, name)| key(name)).collect();
     let group = |name: &str| match words::option_role(name) {
-        role @ (OptionRole::Yes | OptionRole::No) if request.choices.is_question() => format!("\0{role:?}"),
+        role @ (OptionRole::Yes | OptionRole::No) if are_motions => format!("\0{role:?}"),
         role @ (OptionRole::AgainstAll | OptionRole::WriteIn) => format!("\0{role:?}"),
         _ if paper.line(name).is_some_and(|line| line.name == name) => format!("\0\0{name}"),
         _ if confirmed.contains(&key(name)) => key(name).chars().chain(kazakh_letters(name)).collect(),
@@ -365,8 +393,13 @@ fn unify_names(parts: &mut [Part], request: &Request, paper: &Paper) {
 }
 
 /// Makes a contest of the parts with each title.
-fn by_title<'t>(parts: Vec<Part<'t>>, request: &Request, asker: &mut Asker) -> Vec<Contest<'t>> {
-    let kind = Contest::single_vote(request).kind;
+fn by_title<'t>(
+    parts: Vec<Part<'t>>,
+    terms: &FxHashMap<String, Terms>,
+    request: &Request,
+    asker: &mut Asker,
+) -> Vec<Contest<'t>> {
+    let kind = Contest::single_vote(Terms::shared(request)).kind;
     let id_and_title = |part: &Part| {
         let is_term = |years| kind == Kind::Senate && words::has(&part.title, years);
         if is_term("six") {
@@ -382,7 +415,8 @@ fn by_title<'t>(parts: Vec<Part<'t>>, request: &Request, asker: &mut Asker) -> V
     let mut contests = Vec::new();
     for parts in group_by(parts, |part| key(&id_and_title(part).0)) {
         let (id, title) = id_and_title(&parts[0]);
-        contests.push(Contest { id, title, parts, ..Contest::single_vote(request) });
+        let terms = terms[&key(&parts[0].title)].clone();
+        contests.push(Contest { id, title, parts, ..Contest::single_vote(terms) });
     }
     let has_one = !matches!(kind, Kind::Custom | Kind::Referendum)
         && !contests.iter().all(|contest| contest.id.starts_with("term-"));
@@ -444,7 +478,8 @@ fn by_vote<'t>(parts: Vec<Part<'t>>, request: &Request, paper: &Paper, asker: &m
                     (false, true) => Kind::MajilisList,
                     (false, false) => Kind::MajilisConstituency,
                 };
-                Contest { id: id.to_owned(), title: Some(title), kind, is_for_lists, ..Contest::default() }
+                let terms = Terms::shared(request);
+                Contest { id: id.to_owned(), title: Some(title), kind, is_for_lists, terms, ..Contest::default() }
             },
         );
     for (part, shown) in parts.into_iter().zip(shown) {
@@ -517,10 +552,10 @@ fn ask_which_vote(part: &Part, is_local: bool, asker: &mut Asker) {
 }
 
 /// Adds a contest for the runoff of each contest that has one.
-fn add_runoffs<'t>(contests: &mut Vec<Contest<'t>>, parts: Vec<Part<'t>>, request: &Request, asker: &mut Asker) {
+fn add_runoffs<'t>(contests: &mut Vec<Contest<'t>>, parts: Vec<Part<'t>>, asker: &mut Asker) {
     let count = contests.len();
     let may_have_runoff = |first: &usize| match contests[*first].kind {
-        Kind::Custom => request.choices.rule.is_none_or(|rule| rule == Rule::Majority),
+        Kind::Custom => contests[*first].terms.choices.rule.is_none_or(|rule| rule == Rule::Majority),
         kind => !contests[*first].is_for_lists && kind != Kind::Referendum,
     };
     let firsts: Vec<usize> = (0..count).filter(may_have_runoff).collect();
@@ -549,7 +584,7 @@ fn add_runoffs<'t>(contests: &mut Vec<Contest<'t>>, parts: Vec<Part<'t>>, reques
         if let Some(runoff) = contests.iter_mut().find(|contest| contest.follows == Some(first)) {
             runoff.parts.push(part);
         } else {
-            let Contest { id, title, kind, .. } = &contests[first];
+            let Contest { id, title, kind, terms, .. } = &contests[first];
             let name = title.clone().unwrap_or_else(|| Message::same(id));
             let [one, two] = [msg!("title-first-round"), msg!("title-second-round")].map(|round| {
                 Some(if count == 1 { round } else { msg!("joined-by-stop", first = name, second = round) })
@@ -558,6 +593,7 @@ fn add_runoffs<'t>(contests: &mut Vec<Contest<'t>>, parts: Vec<Part<'t>>, reques
                 id: format!("{id}-2"),
                 title: two,
                 kind: *kind,
+                terms: terms.clone(),
                 is_runoff: true,
                 follows: Some(first),
                 parts: vec![part],

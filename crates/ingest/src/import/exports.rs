@@ -13,6 +13,7 @@ use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
 use saylau_tally::text::Id;
 
+use super::agenda::{self, Item, Terms};
 use super::contests::{BallotPaper, Contest};
 use super::manifest::{self, Draft, id};
 use super::paper::{Meaning, Paper};
@@ -93,7 +94,7 @@ pub(super) fn describe(request: &Request) -> Result<Option<Recognised>, ImportEr
         export.add_contests(&mut found, request);
     }
     let stated = apply_options(&mut exports, &found, request)?;
-    select(&mut found, &stated, request, &mut notes)?;
+    let terms = select(&mut found, &stated, request, &mut notes)?;
     let names = listed(found.iter().map(|own| own.name.as_str()));
     if found.len() > 1 && !matches!(request.choices.kind, Kind::Custom | Kind::Referendum) {
         let only = |own: &FileContest| Answer::only("contest", &own.name);
@@ -103,22 +104,25 @@ pub(super) fn describe(request: &Request) -> Result<Option<Recognised>, ImportEr
     for export in &exports {
         export.check_status(request, &mut asker);
     }
-    let contest = |own| contest(own, found.len() > 1, &exports, Stated { request, paper: &paper }, &mut asker);
-    let contests: Vec<Contest> = found.iter().map(contest).collect();
+    let contest =
+        |(own, terms)| contest(own, found.len() > 1, &exports, Stated { request, paper: &paper, terms }, &mut asker);
+    let contests: Vec<Contest> = found.iter().zip(&terms).map(contest).collect();
     asker.finish()?;
 
     let mut draft = Draft::new(request, &contests, &paths::file_name(&exports[0].files[0].0), false)?;
-    for (format, own) in draft.format.contest.iter_mut().map(toml::Spanned::get_mut).zip(&found) {
+    for ((format, own), Terms { choices, .. }) in
+        draft.format.contest.iter_mut().map(toml::Spanned::get_mut).zip(&found).zip(&terms)
+    {
         let options = format.option.iter_mut().chain(format.constituency.iter_mut().flat_map(|own| &mut own.option));
         let name = |written: &String| paper.line(written).map_or_else(|| id(written), |line| id(&line.name));
         let withdrawn: Vec<String> =
-            if request.choices.is_ranked() { own.withdrawn.iter().map(name).collect() } else { Vec::new() };
+            if choices.is_ranked() { own.withdrawn.iter().map(name).collect() } else { Vec::new() };
         options
             .filter(|option| withdrawn.contains(option.id.get_ref()))
             .for_each(|option| option.role = OptionRole::Withdrawn);
         let lacks_numbers = exports.iter().any(|export| export.column(Role::Ballot).is_none());
         format.assumed.extend(lacks_numbers.then_some(Assumption::NoRepeats));
-        if own.votes_found && own.votes_each > 1 && !own.ranked && request.choices.votes_each.is_none() {
+        if own.votes_found && own.votes_each > 1 && !own.ranked && choices.votes_each.is_none() {
             let (title, votes) = (&own.name, own.votes_each);
             notes.push(msg!("assumed-votes-each", title, votes));
         }
@@ -242,32 +246,40 @@ fn apply_options(
     Ok(stated)
 }
 
-/// Keeps the contests that the options name and that the rule can decide.
+/// Keeps the contests that the options name and that the rule can decide, and returns their terms.
 fn select(
     found: &mut Vec<FileContest>,
     stated: &[(Role, String)],
     request: &Request,
     notes: &mut Vec<Message>,
-) -> Result<(), Message> {
+) -> Result<Vec<Terms>, Message> {
     let is_picked = stated.iter().any(|(role, _)| *role == Role::Choice);
     let role_of = |own: &FileContest| stated.iter().rfind(|(_, name)| *name == own.name).map(|(role, _)| *role);
     found.retain(|own| !own.choices.is_empty() && role_of(own).map_or(!is_picked, |role| role == Role::Choice));
-    if let Some(wanted) = &request.reading.contest {
-        let contests = listed(found.iter().map(|own| own.name.as_str()));
-        found.retain(|own| key(&own.name) == key(wanted));
-        if found.is_empty() {
-            return Err(msg!("contest-option-unknown", wanted, contests));
-        }
+    let items: Vec<Item> = found.iter().map(item).collect();
+    let wanted = request.reading.contest.as_ref().map(|name| agenda::find(&items, name)).transpose()?;
+    let terms = agenda::settle(&items, request)?;
+    let mut all: Vec<(FileContest, Terms)> = std::mem::take(found).into_iter().zip(terms).collect();
+    if let Some(index) = wanted {
+        all = vec![all.swap_remove(index)];
     }
-    let fits = |own: &FileContest| {
+    let fits = |(own, terms): &(FileContest, Terms)| {
         let is_motion = own.choices.iter().any(|name| words::is_answer(name));
-        (own.ranked || !request.choices.is_ranked()) && (is_motion || !request.choices.is_question())
+        terms.named.rule.is_some()
+            || ((own.ranked || !request.choices.is_ranked()) && (is_motion || !request.choices.is_question()))
     };
-    if found.iter().any(fits) {
-        let others = found.extract_if(.., |own| !fits(own));
-        notes.extend(others.map(|own| msg!("contest-skipped-by-rule", contest = own.name.as_str())));
+    if all.iter().any(fits) {
+        let others = all.extract_if(.., |own| !fits(own));
+        notes.extend(others.map(|(own, _)| msg!("contest-skipped-by-rule", contest = own.name.as_str())));
     }
-    if found.is_empty() { Err(msg!("no-votes-in-files")) } else { Ok(()) }
+    let terms;
+    (*found, terms) = all.into_iter().unzip();
+    if found.is_empty() { Err(msg!("no-votes-in-files")) } else { Ok(terms) }
+}
+
+fn item(contest: &FileContest) -> Item<'_> {
+    let is_motion = agenda::are_answers(contest.choices.iter().map(String::as_str));
+    Item { title: &contest.name, is_motion, ..Item::default() }
 }
 
 /// What the user stated about the contests.
@@ -275,6 +287,7 @@ fn select(
 struct Stated<'a> {
     request: &'a Request<'a>,
     paper: &'a Paper<'a>,
+    terms: &'a Terms,
 }
 
 /// Makes the ballot papers of a contest, and asks about names that the user's paper lacks.
@@ -282,7 +295,7 @@ fn contest(
     own: &FileContest,
     is_one_of_several: bool,
     exports: &[Export],
-    Stated { request, paper }: Stated,
+    Stated { request, paper, terms }: Stated,
     asker: &mut Asker,
 ) -> Contest<'static> {
     let mut places: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
@@ -336,7 +349,7 @@ fn contest(
         is_ranked: own.ranked,
         votes_each: Some(own.votes_each).filter(|votes| *votes > 1),
         seats: own.seats,
-        ..Contest::single_vote(request)
+        ..Contest::single_vote(terms.clone())
     }
 }
 

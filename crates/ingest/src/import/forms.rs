@@ -13,11 +13,11 @@ use saylau_sources::form::{Marker, Position, Question};
 
 use super::roles::has_marks;
 use super::votes::Vote;
-use super::{Answer, Request, Role, grids, headings, ranks};
+use super::{Answer, Request, Role, agenda, grids, headings, ranks};
 use crate::dictionary::cells::{days, is_address};
 use crate::dictionary::words::{self, is_answer};
 use crate::exports::describe::WRITE_IN;
-use crate::questions::asker::Confirm;
+use crate::questions::asker::{Confirm, question_subject};
 use crate::questions::{Asker, Check};
 use crate::table::Table;
 use crate::table::figures::is_descriptive;
@@ -169,9 +169,29 @@ fn is_about_voter(table: &Table, column: usize) -> bool {
     let is_short = header.split(' ').count() < 4 && !header.ends_with('?');
     is_known
         || words::is(header, "name")
+        || asks_voter(header, "about-voter")
+        || asks_voter(header, "own-name")
         || (words::has(header, "declaration") && table.values(column).len() == 1)
         || (is_short && is_descriptive(table, column) && !words::is(header, "office"))
         || table.mostly(column, |cell| is_address(cell) || (cell.contains(':') && !days(cell).is_empty()))
+}
+
+/// Returns `true` if a header asks the voter for one of their own facts that are listed under `meaning`, as
+/// `Your name` and `Which faculty are you in?` do.
+fn asks_voter(header: &str, meaning: &str) -> bool {
+    let header = words::normalise(header);
+    let is_filler = |word: &&str| words::is(word, "you") || words::is(word, "asking");
+    let rest: Vec<&str> = header.split(' ').filter(|word| !is_filler(word)).collect();
+    header.split(' ').any(|word| words::is(word, "you")) && words::is(&rest.join(" "), meaning)
+}
+
+/// Returns `true` if the options name columns of a table of ballots, which then has a question in each column.
+fn has_named_questions(table: &Table, request: &Request) -> bool {
+    let is_long = |header: &String| matches!(words::exact_role(header), Some(Role::Contest | Role::Votes));
+    let is_named = |column: usize| agenda::is_named(table, column, request) && !table.has_numbers(column);
+    !request.choices.questions.is_empty()
+        && !table.headers.iter().any(is_long)
+        && table.open_columns().into_iter().any(is_named)
 }
 
 /// Treats a form's remaining columns as its questions.
@@ -181,12 +201,15 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
         let text = msg!("place-column-names-voters", column = table.label(column));
         table.ask(asker, text, [answer]);
     }
-    if request.reading.is_strict {
+    if request.reading.is_strict || (table.form.is_none() && !has_named_questions(table, request)) {
         return;
     }
-    let Some(form) = table.form.as_ref() else { return };
-    let is_qualtrics = form.platform == Platform::Qualtrics;
-    let open = table.open_where(|column| !form.is_written_in(*column));
+    if let [column, ..] = table.open_where(|column| asks_voter(&table.headers[*column], "own-name"))[..] {
+        let has_addresses = table.open_columns().into_iter().any(|column| table.mostly(column, is_address));
+        table.infer(column, if table.has(Role::Voter) || has_addresses { Role::None } else { Role::Voter });
+    }
+    let is_qualtrics = table.form.as_ref().is_some_and(|form| form.platform == Platform::Qualtrics);
+    let open = table.open_where(|column| table.form.as_ref().is_none_or(|form| !form.is_written_in(*column)));
     let has_choice = table.has_labels();
     let (mut plain, mut found) = (Vec::new(), Vec::new());
     for (title, columns) in grids::by_title(table, &open) {
@@ -212,16 +235,23 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
             && has_marks(table, *column)
             && table.filled(*column).len() == 1
             && table.values(*column).len() == 2;
-        has_answers && !has_choice && !is_ticked && !is_embedded(*column) && !is_about_voter(table, *column)
+        let is_named = || agenda::is_named(table, *column, request) && !table.mostly(*column, is_address);
+        has_answers
+            && !has_choice
+            && !is_ticked
+            && !is_embedded(*column)
+            && (!is_about_voter(table, *column) || is_named())
     });
     for &column in &plain {
         let values = table.filled(column);
         let names: Vec<&str> =
             values.iter().flat_map(|value| value.text.split_terminator([';', ',']).map(str::trim)).collect();
-        let is_free =
-            values.iter().all(|value| value.rows == 1) && names.iter().collect::<BTreeSet<_>>().len() == names.len();
+        // Some voters may have answered twice.
+        let is_free = 5 * values.len() as u64 >= 4 * values.iter().map(|value| value.rows).sum::<u64>()
+            && names.iter().collect::<BTreeSet<_>>().len() == names.len();
         let is_fixed = matches!(&values[..], [only] if !is_answer(&only.text));
         if (is_free || is_fixed)
+            && !agenda::is_named(table, column, request)
             && plain.len() + found.len() + ranks::columns(table).len() > 1
             && table.counted.len() > 1
         {
@@ -241,10 +271,21 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
             table.filled(*column).iter().any(|value| is_answer(&value.text))
                 || headings::split(&table.headers[*column]).is_some_and(|(_, name)| is_answer(name))
         };
-        (*role == Role::Preference || !request.choices.is_ranked()) && (!request.choices.is_question() || is_motion())
+        let is_decided = if request.choices.is_ranked() {
+            *role == Role::Preference
+        } else {
+            !request.choices.is_question() || is_motion()
+        };
+        is_decided || !request.choices.questions.is_empty()
     };
     if found.iter().any(fits) || (request.choices.is_ranked() && !ranks::columns(table).is_empty()) {
-        let others: Vec<usize> = found.extract_if(.., |own| !fits(own)).map(|(column, _)| column).collect();
+        let is_motion =
+            |column: usize| agenda::are_answers(table.filled(column).iter().map(|value| value.text.as_ref()));
+        let others: Vec<usize> =
+            found.extract_if(.., |own| !fits(own) && !is_motion(own.0)).map(|(column, _)| column).collect();
+        for column in &others {
+            asker.confirm(question_subject(table, *column));
+        }
         table.explained.extend(others);
     }
     for (column, role) in found {

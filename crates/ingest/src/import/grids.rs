@@ -7,7 +7,7 @@ use saylau_sources::form::{Position, Question, ValueKind};
 use super::headings::{self, Numbered};
 use super::paper::Paper;
 use super::votes::{self, Vote};
-use super::{Request, Role, group_by, ranks};
+use super::{Request, Role, agenda, group_by, ranks};
 use crate::dictionary::cells::is_nothing;
 use crate::dictionary::words;
 use crate::table::Table;
@@ -101,8 +101,8 @@ pub(crate) fn find(table: &Table, request: &Request, paper: &Paper) -> Option<Ve
     }
     let boxes =
         by_title(table, &choices).into_iter().filter(|(title, columns)| title.is_some() && are_boxes(table, columns));
-    let has_several = request.choices.has_several_votes();
     let series = by_series(table, &choices).into_iter().filter(|(title, columns)| {
+        let has_several = agenda::for_column(table, columns[0], request).has_several_votes();
         columns.len() > 1
             && if title.is_some() {
                 has_several || share_names(table, columns)

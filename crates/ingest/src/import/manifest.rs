@@ -67,7 +67,9 @@ impl Draft {
             Some(day) if choices.kind != Kind::Custom => format!("{}-{day}", choices.kind.name()),
             _ => id(file.split('.').find(|part| !part.trim().is_empty()).unwrap_or("election")),
         };
-        let title = choices.title.as_ref().map_or_else(|| choices.default_title(), Message::same);
+        let has_motion = contests.iter().any(|contest| contest.terms.choices.rule == Some(Rule::Question));
+        let default_title = || if has_motion { msg!("title-vote") } else { choices.default_title() };
+        let title = choices.title.as_ref().map_or_else(default_title, Message::same);
         let format = ElectionFormat::new(
             choices.id.clone().unwrap_or(default_id),
             choices.date.unwrap_or(default_date),
@@ -133,7 +135,7 @@ impl Draft {
     }
 
     fn contest(&mut self, contest: &Contest, all: &[Contest], request: &Request) -> Result<ContestFormat, Message> {
-        let choices = &request.choices;
+        let choices = &contest.terms.choices;
         let is_local_list = contest.kind == Kind::Maslikhat && contest.is_for_lists;
         let kind = contest.kind.of_contest(is_local_list);
         match choices.seats {
@@ -186,12 +188,14 @@ impl Draft {
             self.assume(&msg!("assumed-first-preferences"));
         }
         if contest.kind == Kind::Custom {
-            format.rule = Some(unspanned(request.rule.clone().unwrap_or_else(|| self.rule(contest, all, choices))));
+            let is_shared = choices.rule == request.choices.rule && contest.terms.named == DraftChoices::default();
+            let stated = if is_shared { request.rule.clone() } else { None };
+            format.rule = Some(unspanned(stated.unwrap_or_else(|| self.rule(contest, all, choices))));
         }
         let parties = self.parties(contest);
         let withdrawn: Vec<_> = request.paper.iter().filter(|line| line.has_withdrawn).collect();
         for paper in &contest.papers {
-            let mut options = options(&paper.names, &parties, request);
+            let mut options = options(&paper.names, &parties, choices, request);
             let is_here = |line: &&Candidate| {
                 !contest.is_runoff && line.constituency.as_ref().is_none_or(|own| key(own) == key(&paper.constituency))
             };
@@ -226,7 +230,7 @@ impl Draft {
         let has_own_seats = contest.papers.iter().all(|paper| paper.seats.is_some() && !paper.constituency.is_empty());
         if matches!(rule, Rule::PartyList | Rule::Plurality | Rule::Stv) && !has_own_seats {
             let is_one_of_several = all.len() > 1;
-            let in_title = if is_one_of_several || choices.seats.is_none() {
+            let in_title = if (is_one_of_several && contest.terms.named.seats.is_none()) || choices.seats.is_none() {
                 saylau_sources::titles::seats_in(&contest.id)
             } else {
                 None
@@ -292,8 +296,12 @@ impl Draft {
 }
 
 /// Returns the options of a ballot paper, each in a role that this kind of vote has.
-fn options(names: &[String], parties: &BTreeMap<String, String>, request: &Request) -> Vec<OptionFormat> {
-    let choices = &request.choices;
+fn options(
+    names: &[String],
+    parties: &BTreeMap<String, String>,
+    choices: &DraftChoices,
+    request: &Request,
+) -> Vec<OptionFormat> {
     let option = |own: &String| {
         let is_others = request.others.iter().any(|others| key(others) == key(own));
         let role = match words::option_role(own) {

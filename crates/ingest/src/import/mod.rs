@@ -5,11 +5,13 @@
 //! 1. `tables` opens each file or sheet, and reads its rows.
 //! 2. `roles` gives each column its role, and `shape` decides what a row holds.
 //! 3. `votes` finds the names in the rows.
-//! 4. `contests`, `places` and `papers` sort those into contests, constituencies and ballot papers.
+//! 4. `contests`, `places` and `papers` sort those into contests, constituencies and ballot papers, and `agenda`
+//!    gives each contest its rule.
 //! 5. `manifest` and `sources` write `election.toml`, by which the original files are counted.
 //!
 //! The importer asks only how to read the files. The questions about their content are those of a stored election.
 
+mod agenda;
 mod choices;
 mod column_questions;
 pub(crate) mod contests;
@@ -18,6 +20,7 @@ mod forms;
 mod grids;
 mod headings;
 pub(crate) mod manifest;
+mod missing_rules;
 mod options;
 pub(crate) mod paper;
 pub(crate) mod papers;
@@ -30,6 +33,7 @@ mod reading;
 mod remembered;
 mod request;
 pub(crate) mod roles;
+mod roll_calls;
 pub(crate) mod shape;
 mod side_table;
 pub(crate) mod sources;
@@ -50,13 +54,13 @@ use self::contests::Contest;
 use self::paper::Paper;
 use crate::count::loaded::Loaded;
 use crate::questions::{self, Check};
-use crate::table::{Table, ballots};
+use crate::table::Table;
 
 pub use self::choices::{DraftChoices, RankedChoices, title_of};
 pub use self::manifest::{Draft, name, sentence};
-pub use self::options::{invalid_value, parse_flag};
+pub use self::options::{invalid_value, parse_flag, parse_threshold, require_percent, split_name};
 pub use self::profiles::Profile;
-pub use self::reading::{ColumnReading, Reading, RowReading, TableReading};
+pub use self::reading::{ColumnReading, QuestionReading, Reading, RowReading, TableReading};
 pub use self::request::{ByProfile, Candidate, ReadOptions, Request};
 pub use self::side_table::{SideTable, side_table};
 pub use crate::dictionary::role::Role;
@@ -214,6 +218,10 @@ fn import_once(
         questions::rows::check(table, &request.row_context(), &mut asker);
     }
     let contests = contests::find(&tables, &votes, request, &paper, &mut asker)?;
+    missing_rules::check(&contests, request, &mut asker);
+    if asker.has_asked(&[Check::Rule]) {
+        asker.finish()?;
+    }
     for contest in &contests {
         parts::check(contest, request, &mut asker);
     }
@@ -237,7 +245,7 @@ fn import_once(
     let count = request.passes.load(&draft.counted_toml(), &files, &request.options);
     if let Ok(loaded) = &count {
         questions::check_count(loaded, &draft.format, &tables, &mut asker);
-        parts::check_votes_each(loaded, request, &tables[0], &mut asker);
+        parts::check_votes_each(loaded, &contests, &mut asker);
     }
     asker.finish()?;
     let has_ballots = tables.iter().any(Table::contains_ballots);
@@ -248,7 +256,7 @@ fn import_once(
         reading,
         is_closed: has_ballots.then(|| contests.iter().all(Contest::has_known_papers)),
         lacks_second_date: request.second_date.is_none() && contests.iter().any(|contest| contest.follows.is_some()),
-        weight_decimals: tables.iter().filter_map(|table| Some(ballots::weight(table)?.decimals)).max(),
+        weight_decimals: sources::weight_decimals(&tables, request),
     })
 }
 

@@ -1,9 +1,12 @@
-//! Parses the reading options by their command-line names.
+//! Parses options by their command-line names.
 
 use std::ops::RangeInclusive;
 
 use saylau_i18n::message::{Message, msg};
+use saylau_i18n::shell::shell_word;
+use saylau_manifest::threshold;
 use saylau_sources::form::Keep;
+use saylau_tally::Threshold;
 
 use super::{Argument, ReadOptions};
 use crate::questions::Check;
@@ -21,6 +24,38 @@ pub fn parse_flag(text: &str) -> Option<bool> {
         "no" | "false" => Some(false),
         _ => None,
     }
+}
+
+/// Splits `NAME=VALUE`, or returns a value that has no name. The name may contain `=`, and a share may begin with `>=`.
+pub fn split_name(text: &str) -> (Option<&str>, &str) {
+    match text.rsplit_once("=>=").or_else(|| text.rsplit_once('=')) {
+        Some((name, value)) if !matches!(name.trim(), "" | ">") => (Some(name.trim()), value.trim()),
+        _ => (None, text),
+    }
+}
+
+/// Parses `share`, which is the `text` of an option or a part of it.
+///
+/// # Errors
+///
+/// Returns an error if it is not a share.
+pub fn parse_threshold(option: &str, text: &str, share: &str) -> Result<Threshold, Message> {
+    let text = format!("--{option} {}", shell_word(text));
+    threshold::parse(share).map_err(|detail| msg!("code-with-detail-and-help", text, detail, help = threshold::HELP))
+}
+
+/// Returns the `threshold` that an option gives as `share`.
+///
+/// # Errors
+///
+/// Returns an error for a decimal fraction such as `0.67`, which as a percentage is no majority or quorum.
+pub fn require_percent(option: &str, share: &str, threshold: Threshold) -> Result<Threshold, Message> {
+    let ratio = threshold.ratio();
+    let is_small = ratio.numerator() > 0 && u128::from(ratio.numerator()) * 100 <= u128::from(ratio.denominator());
+    if is_small && share.contains(['.', ',']) && !share.contains('%') {
+        return Err(msg!("share-may-be-fraction", option, share));
+    }
+    Ok(threshold)
 }
 
 impl ReadOptions {

@@ -48,7 +48,11 @@ pub(crate) fn fill(
     let is_given = paper.is_given() && (is_listed || !is_one_of_several);
     let has_local_lines = (!contest.is_for_lists || request.has_local_seats) && request.has_local_papers();
     let lines = known_lines(first, if is_given { request.paper } else { &[] }, has_local_lines);
-    if request.reading.is_strict && lines.is_empty() && !request.choices.is_question() && !request.paper.is_empty() {
+    if request.reading.is_strict
+        && lines.is_empty()
+        && !contest.terms.choices.is_question()
+        && !request.paper.is_empty()
+    {
         let names = listed(found.iter().flat_map(|(_, names)| names).map(|found| found.name));
         asker.ask(
             Check::ChoiceUnknown,
@@ -91,7 +95,7 @@ pub(crate) fn fill(
         let mut options: Vec<String> = standing.map(str::to_owned).collect();
         for found in names.iter().filter(|found| !on_paper.contains(found.name)) {
             let role = words::option_role(found.name);
-            let is_allowed = if request.choices.is_question() {
+            let is_allowed = if contest.terms.choices.is_question() {
                 matches!(role, OptionRole::Yes | OptionRole::No) && own.is_none()
             } else {
                 own.is_none() || role == OptionRole::AgainstAll || paper.is_others(found.name)
@@ -104,7 +108,7 @@ pub(crate) fn fill(
             }
         }
         // All voters may abstain, but totals without either answer were misread.
-        if request.choices.is_question()
+        if contest.terms.choices.is_question()
             && (!names.is_empty() || contest.parts.iter().all(Part::contains_ballots) || found.len() > 1)
         {
             add_missing_answer(&mut options);
@@ -136,7 +140,7 @@ pub(crate) fn fill(
     {
         UNNAMED.clone_into(&mut only.constituency);
     }
-    (contest.papers, contest.is_paper_given) = (papers, is_given || request.choices.is_question());
+    (contest.papers, contest.is_paper_given) = (papers, is_given || contest.terms.choices.is_question());
     add_figures(contest, asker);
 }
 

@@ -1,6 +1,5 @@
 //! Checks that the tables of a contest hold different votes of one kind, and that a ballot has one choice.
 
-use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::hash::{Hash, Hasher};
 
@@ -12,6 +11,7 @@ use saylau_tally::count::{Account, Count};
 use saylau_tally::election::Role as OptionRole;
 use saylau_tally::{Kind, Rule};
 
+use super::agenda::Terms;
 use super::contests::{Contest, Part};
 use super::paper::Meaning;
 use super::places::distinct;
@@ -46,11 +46,18 @@ pub(crate) fn check(contest: &Contest, request: &Request, asker: &mut Asker) {
             }
             check_repeated_places(part, contest, asker);
         } else if contest.kind == Kind::Custom
-            && request.choices.votes_each.is_none()
+            && contest.terms.choices.votes_each.is_none()
             && !contest.is_ranked
-            && !request.choices.is_question()
+            && !contest.terms.choices.is_question()
         {
-            check_one_choice(part, request, asker);
+            check_one_choice(part, &contest.terms, asker);
+        } else if sources::has_row_for_each_mark(part, contest)
+            && part.table.keeps_one
+            && part.vote.question.rank.is_none()
+        {
+            let answers = [Answer::new([contest.terms.option("votes-each", 1)], msg!("choice-rows-are-answers"))];
+            let confirm = Confirm { subject: "marks", meaning: msg!("choice-rows-are-marks") };
+            asker.doubt(Check::BallotRepeated, part.table.name(), msg!("ask-rows-of-voter"), answers, confirm);
         }
     }
 }
@@ -126,28 +133,22 @@ fn check_rejected(part: &Part, request: &Request, asker: &mut Asker) {
 }
 
 /// Asks about a ballot with several choices.
-fn check_one_choice(part: &Part, request: &Request, asker: &mut Asker) {
-    let choices = |row: usize| {
-        part.vote
-            .entries(row)
-            .filter(|(label, figure)| figure.is_some_and(|figure| figure > 0) && part.name(*label).is_some())
-            .count()
-    };
-    let Some((most, row)) =
-        part.rows.iter().map(|row| (choices(row), row)).min_by_key(|(choices, _)| Reverse(*choices))
-    else {
-        return;
-    };
+fn check_one_choice(part: &Part, terms: &Terms, asker: &mut Asker) {
+    let Some((most, row)) = part.most_choices() else { return };
     if most > 1 && part.vote.question.holds != ValueKind::Scores {
-        let allowed = request.choices.seats.filter(|seats| *seats > 1).unwrap_or(most as u64);
+        let allowed = terms.choices.seats.filter(|seats| *seats > 1).unwrap_or(most as u64);
         let mut answers = [
-            with_option("votes-each", 1, msg!("choice-one-mark")),
-            with_option("votes-each", allowed, msg!("choice-up-to", allowed)),
-            with_option("votes-each", "any", msg!("choice-any-number")),
+            Answer::new([terms.option("votes-each", 1)], msg!("choice-one-mark")),
+            Answer::new([terms.option("votes-each", allowed)], msg!("choice-up-to", allowed)),
+            Answer::new([terms.option("votes-each", "any")], msg!("choice-any-number")),
         ];
         // Few voters spoil their ballot.
         let ballots = |least: usize| {
-            part.rows.iter().filter(|row| choices(*row) >= least).map(|row| part.table.rows.counts.at(row)).sum::<u64>()
+            part.rows
+                .iter()
+                .filter(|row| part.choices(*row) >= least)
+                .map(|row| part.table.rows.counts.at(row))
+                .sum::<u64>()
         };
         if 5 * ballots(2) > ballots(1) {
             answers.swap(0, 1);
@@ -179,7 +180,7 @@ fn layout(table: &Table) -> (Option<Shape>, Vec<Role>) {
 /// Returns the answer that one of the files is the runoff, if the contest may have one and none is given.
 fn runoff_answer(contest: &Contest, request: &Request) -> Option<Answer> {
     let has_runoffs = matches!(contest.kind, Kind::President | Kind::MajilisConstituency | Kind::Senate)
-        || request.choices.rule == Some(Rule::Majority);
+        || contest.terms.choices.rule == Some(Rule::Majority);
     let options = [Argument::placeholder("second-round", "FILE"), Argument::placeholder("second-date", "DAY")];
     (has_runoffs && !contest.is_runoff && request.second_round.is_empty())
         .then(|| Answer::new(options, msg!("choice-one-is-runoff")))
@@ -276,7 +277,7 @@ fn check_overlaps(contest: &Contest, request: &Request, asker: &mut Asker) {
                 msg!("ask-recount-file", file = name(other))
             } else if words::is(own, "office") {
                 msg!("ask-office-file", file = name(other))
-            } else if request.choices.is_question() && !std::ptr::eq(part, first) {
+            } else if contest.terms.choices.is_question() && part.title.is_empty() && !std::ptr::eq(part, first) {
                 msg!("ask-same-question", file = name(other))
             } else {
                 continue;
@@ -387,21 +388,21 @@ fn check_repeated_places(part: &Part, contest: &Contest, asker: &mut Asker) {
 }
 
 /// Asks how many votes a voter has, if several seats are filled and totals have more votes than ballots.
-pub(super) fn check_votes_each(loaded: &Loaded, request: &Request, table: &Table, asker: &mut Asker) {
-    let (Some(seats @ 2..), None, Some(Rule::Plurality)) =
-        (request.choices.seats, request.choices.votes_each, request.choices.rule)
-    else {
-        return;
-    };
+pub(super) fn check_votes_each(loaded: &Loaded, contests: &[Contest], asker: &mut Asker) {
     let exceeds = |count: &Count| {
         count.account(Account::InBoxes).is_some_and(|ballots| count.votes_cast().is_ok_and(|votes| votes > ballots))
     };
-    if loaded.counts.iter().flat_map(|count| &count.stations).any(|station| exceeds(&station.count)) {
-        let answers = [
-            with_option("votes-each", seats, msg!("choice-up-to", allowed = seats)),
-            with_option("votes-each", 1, msg!("choice-one-mark")),
-        ];
-        asker.ask(Check::VotesEach, table.name(), msg!("ask-votes-each-totals"), answers);
+    for (Contest { terms, parts, .. }, count) in contests.iter().zip(&loaded.counts) {
+        if let (Some(seats @ 2..), None, Some(Rule::Plurality)) =
+            (terms.choices.seats, terms.choices.votes_each, terms.choices.rule)
+            && count.stations.iter().any(|station| exceeds(&station.count))
+        {
+            let answers = [
+                Answer::new([terms.option("votes-each", seats)], msg!("choice-up-to", allowed = seats)),
+                Answer::new([terms.option("votes-each", 1)], msg!("choice-one-mark")),
+            ];
+            asker.ask(Check::VotesEach, parts[0].table.name(), msg!("ask-votes-each-totals"), answers);
+        }
     }
 }
 

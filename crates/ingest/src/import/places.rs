@@ -163,8 +163,8 @@ pub(crate) fn find_constituencies(
     let has_local_papers = request.has_local_papers() && !contest.is_for_lists;
     let must_split = (kind.in_constituencies() && !contest.is_for_lists)
         || (is_custom
-            && (is_stated || has_seats || has_local_papers || (request.choices.is_ranked() && all_have(&named))));
-    let may_split = must_split || (is_custom && !contest.is_for_lists && !request.choices.is_question());
+            && (is_stated || has_seats || has_local_papers || (contest.terms.choices.is_ranked() && all_have(&named))));
+    let may_split = must_split || (is_custom && !contest.is_for_lists && !contest.terms.choices.is_question());
     let by = |find: Finder| names_by_place(&contest.parts, &|part| find(part.table).into_iter().collect());
 
     if may_split && all_have(&named) {
@@ -174,10 +174,10 @@ pub(crate) fn find_constituencies(
         let is_documented = |part: &Part| named(part.table).is_some_and(|column| !part.table.is_inferred[column]);
         let would_be_added = !must_split
             && are_local == Some(false)
-            && request.choices.decides()
+            && contest.terms.choices.decides()
             && contest.parts.iter().all(is_documented);
-        if (are_same && (must_split || (request.choices.decides() && !paper.is_given())) || would_be_added)
-            && !(is_stated || contest.is_for_lists || has_local_papers || request.choices.is_question())
+        if (are_same && (must_split || (contest.terms.choices.decides() && !paper.is_given())) || would_be_added)
+            && !(is_stated || contest.is_for_lists || has_local_papers || contest.terms.choices.is_question())
         {
             ask_about_same_names(contest.parts[0].table, &named, &places, asker);
         }
@@ -186,7 +186,7 @@ pub(crate) fn find_constituencies(
             return set_constituency(contest, &named);
         }
     }
-    if (paper.is_given() && !must_split) || request.choices.is_question() {
+    if (paper.is_given() && !must_split) || contest.terms.choices.is_question() {
         return;
     }
 

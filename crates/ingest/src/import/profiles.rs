@@ -73,7 +73,10 @@ impl Profile {
 pub(super) fn describe(request: &Request) -> Result<Option<Recognised>, ImportError> {
     let choices = &request.choices;
     // Profiles do not state which answer means yes, which vote is for lists, or which files have a runoff.
-    let is_applicable = !choices.is_question() && !request.has_both_votes() && request.second_round.is_empty();
+    let is_applicable = !choices.is_question()
+        && choices.questions.is_empty()
+        && !request.has_both_votes()
+        && request.second_round.is_empty();
     let chosen = match &request.reading.profile {
         ByProfile::Named(profile) if is_applicable => Some(profile),
         ByProfile::Named(_) => return Err(msg!("profile-not-applicable").into()),
@@ -174,6 +177,7 @@ fn contest(found: &saylau_tally::election::Contest, request: &Request) -> Contes
         id: found.id.to_string(),
         kind: request.choices.kind,
         is_for_lists: request.choices.is_for_lists(),
+        terms: super::agenda::Terms::shared(request),
         papers: vec![BallotPaper { names, ..BallotPaper::default() }],
         is_paper_given: !request.paper.is_empty(),
         ..Contest::default()

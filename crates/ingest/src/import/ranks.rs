@@ -57,12 +57,12 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
             table.roles[column] = Some(Role::Preference);
         }
     }
-    let is_ranked = request.choices.is_ranked();
+    let is_ranked = |table: &Table, column: usize| super::agenda::for_column(table, column, request).is_ranked();
 
     if request.reading.is_strict || table.has(Role::Option) {
         return;
     }
-    if is_ranked {
+    if request.choices.is_ranked() {
         add_offices(table);
     }
     let heads_choice = |column: &usize| {
@@ -79,7 +79,7 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
         let says_rank = numbered.iter().any(|own| own.is_rank);
         let role = if !is_whole
             || series.iter().all(|column| has_marks(table, *column))
-            || (table.has_numbers(series[0]) && (has_choice || !is_ranked))
+            || (table.has_numbers(series[0]) && (has_choice || !is_ranked(table, series[0])))
         {
             continue;
         } else if table.has_numbers(series[0]) && !says_rank {
@@ -88,7 +88,7 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
                 table.answer(Role::Rank, &series, msg!("choice-ranks")),
             ];
             return ask_about_numbers(table, &series, answers, asker);
-        } else if says_rank || is_ranked {
+        } else if says_rank || is_ranked(table, series[0]) {
             Role::Preference
         } else if has_choice || table.has_numbers(series[1]) {
             continue;
@@ -100,7 +100,7 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
     for column in table.open_columns() {
         let is_order = |cell: &str| cell.split('>').filter(|name| name.contains(char::is_alphabetic)).count() > 1;
         if table.mostly(column, is_order)
-            || (is_ranked
+            || (is_ranked(table, column)
                 && (table.filled(column).iter().any(|value| is_order(&value.text))
                     || has_lists_in_any_order(table, column)))
         {
@@ -128,10 +128,15 @@ pub(crate) fn assign(table: &mut Table, request: &Request, asker: &mut Asker) {
         let own: Vec<usize> = group.iter().copied().filter(has_ranks).collect();
         let cells = || own.iter().flat_map(|column| table.filled(*column)).map(|value| value.text);
         let has_ordinals = || cells().any(|cell| is_rank(&cell) && figure(&cell).is_none());
-        let is_unopposed =
-            is_ranked && title.is_some() && own.len() == 1 && group.len() == 1 && table.has_numbers(own[0]);
+        let is_unopposed = is_ranked(table, group[0])
+            && title.is_some()
+            && own.len() == 1
+            && group.len() == 1
+            && table.has_numbers(own[0]);
         if is_unopposed
-            || own.len() > 1 && cells().any(|cell| headings::rank(&cell) > Some(1)) && (is_ranked || has_ordinals())
+            || own.len() > 1
+                && cells().any(|cell| headings::rank(&cell) > Some(1))
+                && (is_ranked(table, group[0]) || has_ordinals())
         {
             table.infer_all(own, Role::Rank);
         }

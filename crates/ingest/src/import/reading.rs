@@ -4,12 +4,15 @@ use std::collections::BTreeSet;
 
 use rustc_hash::FxHashSet;
 use saylau_i18n::message::{Message, msg};
+use saylau_sources::form::Weight;
 use saylau_sources::opening::OpenSettings;
 use saylau_tally::count::Account;
 
 use super::contests::Contest;
-use super::paper::Meaning;
-use super::{Argument, Request, Role, group_by, joined, people};
+use super::paper::{Meaning, Paper};
+use super::votes::{self, Vote};
+use super::{Argument, Request, Role, agenda, group_by, joined, people, sources};
+use crate::dictionary::words;
 use crate::questions::listed;
 use crate::questions::question::printable;
 use crate::table::filter::RowFilter;
@@ -57,6 +60,17 @@ pub struct TableReading {
     pub columns: Vec<ColumnReading>,
     /// The first rows of the first file, and its last uncounted ones.
     pub rows: Vec<RowReading>,
+    /// The questions, if the ballots have several, each in its own columns.
+    pub questions: Vec<QuestionReading>,
+}
+
+/// One of several questions on a ballot.
+#[derive(Clone, Debug)]
+pub struct QuestionReading {
+    /// The title, by which an option can name it.
+    pub title: String,
+    /// Whether its only answers are yes and no.
+    pub is_motion: bool,
 }
 
 /// A column with its role.
@@ -95,6 +109,7 @@ impl Reading {
         });
         for tables in layouts {
             let (head, mut new) = (&tables[0].head, TableReading::new(tables[0]));
+            new.questions = questions(tables[0], request);
             new.files = tables.into_iter().map(Table::name).collect();
             if listed_files.insert(&*head.path) {
                 new.sheets = head.path.sheet_names(&OpenSettings { sheet: None, ..head.opening.clone() });
@@ -109,14 +124,17 @@ impl Reading {
                 if names_people { RowFilter { value: "…".to_owned(), ..filter.clone() } } else { filter.clone() };
             reading.assumptions.push(msg!("rows-skipped", option = shown.option()));
         }
-        reading.assumptions.extend(describe_weights(tables));
+        reading.assumptions.extend(describe_weights(tables, request));
         reading.notes.clone_from(&reading.assumptions);
         let parts = contests
             .iter()
             .flat_map(|contest| &contest.parts)
             .filter(|part| part.contains_ballots() && !part.is_spoilt);
-        let blank: Vec<&str> =
-            parts.flat_map(|part| part.labels_for(Meaning::Account(Account::Blank))).map(String::as_str).collect();
+        let blank: Vec<&str> = parts
+            .flat_map(|part| part.labels_for(Meaning::Account(Account::Blank)))
+            .map(String::as_str)
+            .filter(|label| !words::is(label, "abstention"))
+            .collect();
         reading.notes.extend((!blank.is_empty()).then(|| msg!("counted-as-blank", values = listed(blank))));
         reading
     }
@@ -175,14 +193,25 @@ impl Reading {
     }
 }
 
-/// Describes the unit of the weights, if there are any.
-fn describe_weights(tables: &[Table]) -> Option<Message> {
+fn questions(table: &Table, request: &Request) -> Vec<QuestionReading> {
+    let has_own_columns = table.contains_ballots() && !table.has(Role::Contest) && !table.is_runoff;
+    let votes = if has_own_columns { votes::find(table, request, &Paper::new(request)) } else { Vec::new() };
+    let question = |vote: Vote| QuestionReading {
+        is_motion: agenda::are_answers(vote.labels.iter().map(String::as_str)),
+        title: vote.title,
+    };
+    votes.into_iter().filter(|vote| !vote.is_only && !vote.title.is_empty()).map(question).collect()
+}
+
+/// Describes the weights, if there are any, and their unit in tables.
+fn describe_weights(tables: &[Table], request: &Request) -> Option<Message> {
+    let decimals = sources::weight_decimals(tables, request)?;
     let weighted = tables.iter().filter_map(|table| Some((table, ballots::weight(table)?)));
     let (table, weight) = weighted.max_by_key(|(_, weight)| weight.decimals)?;
     let (name, values) = (table.headers[weight.column.0].as_str(), table.filled(weight.column.0));
     let example = values.iter().map(|value| value.text.as_ref()).max_by_key(|cell| cell.len())?;
-    let units = weight.of(example)?.to_string();
-    Some(msg!("weights-applied", name, example, units))
+    let units = Weight { decimals, ..weight }.of(example)?.to_string();
+    Some(if decimals == 0 { msg!("weights-whole", name) } else { msg!("weights-applied", name, example, units) })
 }
 
 impl TableReading {
@@ -236,6 +265,7 @@ impl TableReading {
             is_runoff: table.is_runoff,
             columns: (0..table.width()).map(column).collect(),
             rows,
+            questions: Vec::new(),
         }
     }
 

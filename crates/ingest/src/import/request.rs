@@ -51,6 +51,10 @@ pub struct Request<'a> {
     pub rule: Option<RuleFormat>,
     /// Whether each constituency has seats of its own, although no column states them.
     pub has_local_seats: bool,
+    /// Whether to ask for the rule or the seats that one of several questions lacks, rather than leave them open.
+    pub asks_for_rules: bool,
+    /// The fewest decimal places in which weights are counted.
+    pub min_decimals: u8,
     /// The options of the counting engine.
     pub options: Options<'a>,
     /// The passes that have been made over the files.
@@ -76,6 +80,8 @@ impl<'a> Request<'a> {
             quorum: None,
             rule: None,
             has_local_seats: false,
+            asks_for_rules: false,
+            min_decimals: 0,
             options: Options::default(),
             passes,
         }
@@ -121,7 +127,8 @@ impl<'a> Request<'a> {
 
     /// Returns `true` if the law, the rule's base or a quorum depends on the number of ballots cast.
     pub(crate) fn needs_ballots(&self) -> bool {
-        self.choices.kind != Kind::Custom || self.choices.base == Some(Base::Ballots) || self.quorum.is_some()
+        let mut all = self.choices.questions.iter().map(|(_, own)| own).chain([&self.choices]);
+        self.choices.kind != Kind::Custom || all.any(|own| own.base == Some(Base::Ballots)) || self.quorum.is_some()
     }
 }
 
@@ -140,7 +147,7 @@ pub struct ReadOptions {
     pub member: Option<String>,
     /// The sheet to read from a workbook.
     pub sheet: Option<String>,
-    /// The one contest to count, by its name in the files.
+    /// The one contest to count, by a part of its title or the number of its column.
     pub contest: Option<String>,
     /// The values of `--only` and `--skip`.
     pub filters: Vec<RowFilter>,

@@ -1,6 +1,7 @@
 //! Describes each part of a contest as a `[[source]]` of `election.toml`.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ptr::from_ref;
 
 use saylau_manifest::SourceFlags;
 use saylau_manifest::manifest::{
@@ -8,43 +9,70 @@ use saylau_manifest::manifest::{
     NoChoice, NumbersFormat, OneOrMany, Position, Purpose, RulesFormat, SkipFormat, SourceFormat, Spanned, Spellings,
     TotalsFormat, ValueKind, VersionsFormat, WithoutContest, unspanned,
 };
+use saylau_sources::form::Times;
 use saylau_tally::count::Account;
 
 use super::contests::{Contest, Part};
 use super::manifest::id;
 use super::paper::Meaning;
-use super::{Request, Role, group_by};
+use super::{ReadOptions, Request, Role, group_by, roll_calls};
 use crate::dictionary::cells::{is_nothing, mark};
 use crate::dictionary::names::is_mixed_case;
 use crate::dictionary::words;
+use crate::questions::figures::{DAY_FIRST, MONTH_FIRST};
 use crate::table::figures::sums;
 use crate::table::{RowKind, Shape, Table, ballots};
 
-/// Returns the sources of all contests. Parts that differ only in their file share one.
+/// Returns the sources of all contests. Parts that differ only in their file share one, as do the motions of a roll call.
 pub(crate) fn all(contests: &[Contest], request: &Request) -> Vec<SourceFormat> {
-    let decimals = contests
-        .iter()
-        .flat_map(|contest| &contest.parts)
-        .filter_map(|part| Some(ballots::weight(part.table)?.decimals))
-        .max();
-    let mut sources = Vec::new();
-    for contest in contests {
-        let listed = &contest.papers.iter().flat_map(|paper| &paper.names).map(String::as_str).collect();
-        let has_ballots = contest.parts.iter().any(Part::contains_ballots);
-        let source = |part, files| {
-            Source { contest, listed, has_ballots, part, request, files, decimals: decimals.unwrap_or(0) }.format()
-        };
-        for parts in group_by(&contest.parts, |&part| source(part, vec![String::new()]).to_inline_toml()) {
-            sources.push(source(parts[0], parts.iter().map(|part| part.table.stored_name.clone()).collect()));
+    let parts =
+        || contests.iter().enumerate().flat_map(|(index, contest)| contest.parts.iter().map(move |part| (index, part)));
+    let decimals = weight_decimals(parts().map(|(_, part)| part.table), request).unwrap_or(0);
+    let names = |contest: &Contest<'_>| contest.papers.iter().flat_map(|paper| paper.names.clone()).collect();
+    let shared: Vec<(BTreeSet<String>, bool)> =
+        contests.iter().map(|contest| (names(contest), contest.parts.iter().any(Part::contains_ballots))).collect();
+    let source = |index: usize, part, files| {
+        let (listed, has_ballots) = &shared[index];
+        Source { contest: &contests[index], listed, has_ballots: *has_ballots, part, request, files, decimals }.format()
+    };
+    let (mut sources, mut merged) = (Vec::new(), BTreeSet::new());
+    // The sources of late files are adapted to the election contest by contest.
+    let is_new = request.known.is_empty() && !request.is_paper_of_first_round;
+    for own in group_by(parts().filter(|(_, part)| is_new && part.contains_ballots()), |(_, part)| from_ref(part.table))
+    {
+        let each = own.iter().map(|(index, part)| source(*index, part, vec![part.table.stored_name.clone()]));
+        if let Some(source) = roll_calls::merge(&own.iter().map(|(_, part)| *part).collect::<Vec<_>>(), each) {
+            merged.insert(from_ref(own[0].1.table));
+            sources.push(source);
+        }
+    }
+    for (index, contest) in contests.iter().enumerate() {
+        let parts = contest.parts.iter().filter(|part| !merged.contains(&from_ref(part.table)));
+        for parts in group_by(parts, |&part| source(index, part, vec![String::new()]).to_inline_toml()) {
+            sources.push(source(index, parts[0], parts.iter().map(|part| part.table.stored_name.clone()).collect()));
         }
     }
     sources
 }
 
+/// Returns the decimal places in which all weights of the election are counted, if `tables` have weights.
+pub(super) fn weight_decimals<'t>(tables: impl IntoIterator<Item = &'t Table>, request: &Request) -> Option<u8> {
+    tables.into_iter().filter_map(|table| Some(ballots::weight(table)?.decimals.max(request.min_decimals))).max()
+}
+
+/// Returns `true` if the rows with one ballot number or voter are one ballot. A row of a form is a whole ballot.
+pub(super) fn has_row_for_each_mark(Part { table, vote, .. }: &Part, contest: &Contest) -> bool {
+    let question = &vote.question;
+    let has_one_name =
+        question.separator.is_none() && question.holds == ValueKind::Names && question.columns.len() == 1;
+    let has_several = contest.terms.choices.has_several_votes() && vote.is_only && table.form.is_none();
+    table.identifies_ballots() && (question.rank.is_some() || (has_several && has_one_name))
+}
+
 struct Source<'a> {
     contest: &'a Contest<'a>,
     /// The names on the contest's ballot papers.
-    listed: &'a BTreeSet<&'a str>,
+    listed: &'a BTreeSet<String>,
     /// Whether any part of the contest has ballots.
     has_ballots: bool,
     part: &'a Part<'a>,
@@ -140,7 +168,7 @@ pub(super) fn rules(cells: &CellsByColumn, name: &dyn Fn(usize) -> ColumnName) -
 impl Source<'_> {
     fn format(&self) -> SourceFormat {
         let (table, question) = (self.part.table, &self.part.vote.question);
-        let has_one_vote = self.request.choices.votes_each.is_none_or(|each| each == 1);
+        let has_one_vote = self.contest.terms.choices.votes_each.is_none_or(|each| each == 1);
         let needs_form = table.has(Role::Voter)
             || table.has(Role::Weight)
             || self.part.is_spoilt
@@ -150,7 +178,8 @@ impl Source<'_> {
             || question.written_in.is_some()
             || self.part.labels.values().any(|(meaning, _)| *meaning == Meaning::Absent)
             || table.head.header.len() > 1
-            || self.has_row_for_each_mark();
+            || self.has_two_kinds_of_blank()
+            || has_row_for_each_mark(self.part, self.contest);
         let are_options = self.part.labels.values().all(|(meaning, _)| matches!(meaning, Meaning::Option(_)));
         match (table.shape, question.holds, &question.columns[..]) {
             (Some(Shape::Long | Shape::Wide), ..) => SourceFormat::Totals(Box::new(unspanned(self.totals()))),
@@ -164,13 +193,16 @@ impl Source<'_> {
         }
     }
 
-    /// Returns `true` if the rows with one ballot number or voter are one ballot.
-    fn has_row_for_each_mark(&self) -> bool {
-        let question = &self.part.vote.question;
-        let has_several = self.request.choices.has_several_votes() && question.separator.is_none();
-        self.part.table.identifies_ballots()
-            && (question.rank.is_some()
-                || (has_several && question.holds == ValueKind::Names && question.columns.len() == 1))
+    /// Returns the labels of blank ballots: those that say that the voter abstains, and the others.
+    fn blank_labels(&self) -> (Vec<String>, Vec<String>) {
+        self.account_labels(Account::Blank).into_iter().partition(|label| words::is(label, "abstention"))
+    }
+
+    /// Returns `true` if some voters abstain and others leave their ballot blank.
+    fn has_two_kinds_of_blank(&self) -> bool {
+        let (abstained, blank) = self.blank_labels();
+        let has_empty = || self.part.vote.columns().into_iter().any(|column| self.part.table.has_empty(column));
+        self.part.contains_ballots() && !abstained.is_empty() && (!blank.is_empty() || has_empty())
     }
 
     /// Returns the cells of the rows that are not counted at all, and those that select the rows of this part.
@@ -206,7 +238,7 @@ impl Source<'_> {
 
     /// Returns the identifier of the option that a label stands for, if it is on a ballot paper.
     fn option_id(&self, label: usize) -> Option<String> {
-        self.part.name(label).filter(|name| self.listed.contains(name)).map(id)
+        self.part.name(label).filter(|name| self.listed.contains(*name)).map(id)
     }
 
     /// Returns the labels that are not written as the identifier of their option.
@@ -287,7 +319,9 @@ impl Source<'_> {
         let mut format = ballot_source!(self, Answers, name);
         let mut question = self.part.vote.question.clone();
         question.title.clone_from(&self.contest.id);
-        question.blank.extend(self.account_labels(Account::Blank));
+        let blank;
+        (question.abstained, blank) = self.blank_labels();
+        question.blank.extend(blank);
         question.invalid.extend(self.account_labels(Account::Invalid));
         question.overvoted.extend(self.account_labels(Account::Overvoted));
         question.absent.extend(self.part.labels_for(Meaning::Absent).cloned());
@@ -312,15 +346,16 @@ impl Source<'_> {
         } else {
             WithoutContest::OtherPaper
         });
-        let keep = if self.has_row_for_each_mark() {
+        let keep = if has_row_for_each_mark(self.part, self.contest) {
             Some(Keep::Together)
         } else {
-            reading.keep.map(|keep| in_time(table, keep))
+            format.time = if table.keeps_one { times(table, reading) } else { None };
+            reading.keep.map(|keep| if format.time.is_some() { keep } else { in_time(table, keep) })
         };
         let mut voter = table.columns(Role::Voter);
         if voter.is_empty() && keep.is_some() {
             // The rows of one ballot are in one station, and its number may recur in another.
-            let within = if self.has_row_for_each_mark() && self.part.within.is_empty() {
+            let within = if has_row_for_each_mark(self.part, self.contest) && self.part.within.is_empty() {
                 &self.part.station
             } else {
                 &self.part.within
@@ -331,6 +366,7 @@ impl Source<'_> {
         }
         format.distinct_numbers = table.has(Role::Voter) && table.has(Role::Ballot) && keep != Some(Keep::Together);
         format.keep = if voter.is_empty() { None } else { keep.map(unspanned) };
+        format.time.take_if(|_| voter.is_empty());
         format.voter = voter.into_iter().map(Position).collect();
         format
     }
@@ -459,6 +495,13 @@ fn add_blank_to_invalid(table: &Table, figures: &mut BTreeMap<String, Vec<usize>
     if !invalid.is_empty() && !further.is_empty() && !columns(Account::InBoxes).iter().any(are_included) {
         figures.insert(Account::Invalid.name().to_owned(), [invalid, further].concat());
     }
+}
+
+/// Returns the times of a table, with the order of day and month that the table or else the user gives.
+fn times(table: &Table, reading: &ReadOptions) -> Option<Times> {
+    let is_confirmed = |order: &str| reading.confirmed.iter().any(|entry| entry == order);
+    let stated = (is_confirmed(DAY_FIRST) != is_confirmed(MONTH_FIRST)).then(|| is_confirmed(DAY_FIRST));
+    table.times().map(|times| Times { day_first: times.day_first.or(stated), ..times })
 }
 
 /// Returns which row of a voter to keep, given that `keep` goes by time and a file may have its newest row first.

@@ -44,7 +44,7 @@ pub(crate) fn read(
         for column in table.columns(Role::None).into_iter().filter(|column| *column < table.width()) {
             asker.confirm(questions::column_subject(table, column));
         }
-        table.keeps_by_time = matches!(request.reading.keep, Some(Keep::First | Keep::Last));
+        table.keeps_one = matches!(request.reading.keep, Some(Keep::First | Keep::Last));
         let before = asker.len();
         ranks::assign(table, request, asker);
         forms::assign(table, request, asker);
@@ -80,6 +80,9 @@ pub(crate) fn read(
         }
     }
     ballots::read(&mut tables, request.passes, &request.options)?;
+    for table in &mut tables {
+        table.is_ordered_by_time = table.keeps_one && table.times().is_some();
+    }
     if asker.len() == 0 {
         check_filters(&tables, request)?;
         check_names(&tables, request)?;

@@ -7,7 +7,7 @@ use saylau_sources::form::{Position, Question, ValueKind};
 use saylau_tally::election::Role as OptionRole;
 
 use super::paper::Paper;
-use super::{Request, Role, forms, grids};
+use super::{Request, Role, agenda, forms, grids};
 use crate::dictionary::cells::{figure, is_nothing, mark};
 use crate::dictionary::words;
 use crate::table::rows::Column;
@@ -200,26 +200,28 @@ fn find_all(table: &Table, request: &Request, paper: &Paper) -> Vec<Vote> {
 
 /// Returns the separator between names in a column, if some cell has names that also occur elsewhere.
 pub(crate) fn separator(table: &Table, column: usize, request: &Request, paper: &Paper) -> Option<String> {
-    let values = table.filled(column);
+    let (values, choices) = (table.filled(column), agenda::for_column(table, column, request));
+    let is_question = choices.is_question() || agenda::are_answers(values.iter().map(|value| value.text.as_ref()));
     let separates = |separator: &&str| {
         let mut cells_with: FxHashMap<&str, usize> = FxHashMap::default();
         values
             .iter()
             .flat_map(|value| value.text.split(*separator))
             .for_each(|name| *cells_with.entry(name.trim()).or_default() += 1);
-        let is_alone = |name: &str| values.iter().any(|value| value.text == name) || paper.line(name).is_some();
+        let is_known = |name: &str| paper.line(name).is_some() || request.known.iter().any(|line| line.name == name);
+        let is_alone = |name: &str| values.iter().any(|value| value.text == name) || is_known(name);
         // Two of `Hill, Ann` and `Hill, Bo` may share a surname, so a name must stand alone unless several are allowed.
         let is_name = |name: &str| {
             is_alone(name)
                 || (table.form.is_some() && [";", ","].contains(separator) && cells_with[name] > 1)
-                || (request.choices.has_several_votes() && (cells_with[name] > 1 || *separator != ","))
+                || (choices.has_several_votes() && (cells_with[name] > 1 || *separator != ","))
         };
         let is_list = |cell: &str| {
             let has = |role| cell.split(*separator).any(|name| words::option_role(name.trim()) == role);
             // `Иә / Да` is one answer.
             cell.contains(*separator)
-                && (!request.choices.is_question() || (has(OptionRole::Yes) && has(OptionRole::No)))
-                && paper.line(cell).is_none()
+                && (!is_question || (has(OptionRole::Yes) && has(OptionRole::No)))
+                && !is_known(cell)
                 && cell.split(*separator).map(str::trim).filter(|name| is_name(name)).count() > 1
         };
         let is_ticked = |cell: &str| table.form.as_ref().is_some_and(|form| form.has_ticks(cell, separator));

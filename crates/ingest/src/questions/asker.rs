@@ -64,6 +64,11 @@ pub(crate) fn column_subject(table: &Table, column: usize) -> String {
     }
 }
 
+/// Returns the entry of `confirmed` that says that a column holds a question that is not counted.
+pub(crate) fn question_subject(table: &Table, column: usize) -> String {
+    format!("question={}", table.headers[column])
+}
+
 /// The answer that dismisses a doubt: `--confirm CODE=SUBJECT`, and what it means.
 pub(crate) struct Confirm<'a> {
     pub subject: &'a str,
@@ -96,6 +101,13 @@ impl Asker {
 
     pub(crate) fn is_confirmed_name(&self, name: &str) -> bool {
         !self.confirmed.is_empty() && self.is_confirmed(&format!("name={name}"))
+    }
+
+    /// Returns `true` if a column has the answers to a question that is not counted. They say nothing about their rows.
+    pub(crate) fn is_other_question(&self, table: &Table, column: usize) -> bool {
+        !self.confirmed.is_empty()
+            && table.roles[column].is_none()
+            && self.is_confirmed(&question_subject(table, column))
     }
 
     /// Asks a question, unless the same was asked about another place or the check has asked enough.

@@ -50,6 +50,7 @@ checks! {
     StationIsTotal "station-is-total" "A station or a way of voting may be the sum of others, or the figures may be running totals."
     BallotRepeated "ballot-repeated" "A voter has several ballots."
     BallotOdd "ballot-odd" "A ballot number differs in format from over 80% of the numbers."
+    Rule "rule" "One of several questions lacks its rule or its seats, or has several seats although nobody marked several names."
     VotesEach "votes-each" "A ballot has several choices, or totals have more votes than ballots, and no law says that this spoils it."
     VotersDiffer "voters-differ" "A station's votes exceed its voters or its issued ballots by 5%, or the stations or voters disagree with `--voters`."
     PartsOverlap "parts-overlap" "Files, sheets or stations may hold the same votes, or different votes."

@@ -29,7 +29,9 @@ pub(crate) fn check_unused(table: &Table, with_figures: bool, asker: &mut Asker)
         .unwrap_or_else(|| table.columns(Role::Party));
     let choice = (!choices.is_empty()).then(|| table.joined(&choices));
     let mut unlikely = Vec::new();
-    for column in table.open_columns().into_iter().filter(|column| !table.filled(*column).is_empty()) {
+    for column in
+        table.open_where(|column| !table.filled(*column).is_empty() && !asker.is_other_question(table, *column))
+    {
         let values = table.values(column);
         let is_figure = table.has_numbers(column);
         if let Some(answer) = likely_votes(table, column) {

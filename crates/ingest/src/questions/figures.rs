@@ -18,6 +18,10 @@ use crate::table::figures::stated_total;
 use crate::table::paths::file_name;
 use crate::table::{Shape, Table};
 
+/// The values of `--confirm` that say how a date such as `6/9/2024` is read.
+pub(crate) const DAY_FIRST: &str = "ballot-repeated=day-first";
+pub(crate) const MONTH_FIRST: &str = "ballot-repeated=month-first";
+
 pub(super) fn check(loaded: &Loaded, tables: &[Table], asker: &mut Asker) {
     for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {
         if contest.votes_each == 1 {
@@ -31,13 +35,19 @@ pub(super) fn check(loaded: &Loaded, tables: &[Table], asker: &mut Asker) {
         if finding.code == Code::VoterRepeated
             && !loaded.acceptances.iter().any(|acceptance| acceptance.covers(finding))
         {
-            let answers = [
-                ("last", msg!("choice-keep-last")),
-                ("first", msg!("choice-keep-first")),
-                ("every", msg!("choice-keep-all")),
-            ];
-            let answers = answers.map(|(keep, meaning)| with_option("keep", keep, meaning));
-            asker.ask(Check::BallotRepeated, place(finding, tables), msg!("ask-repeated-voter"), answers);
+            let (text, answers) = if finding.text("keep").is_some() {
+                let order = [(MONTH_FIRST, msg!("choice-month-first")), (DAY_FIRST, msg!("choice-day-first"))];
+                let [month, day] = order.map(|(entry, meaning)| with_option("confirm", entry, meaning));
+                (msg!("ask-times-of-voter"), [month, day, Answer::advice(msg!("hint-correct-times"))])
+            } else {
+                let answers = [
+                    ("last", msg!("choice-keep-last")),
+                    ("first", msg!("choice-keep-first")),
+                    ("every", msg!("choice-keep-all")),
+                ];
+                (msg!("ask-repeated-voter"), answers.map(|(keep, meaning)| with_option("keep", keep, meaning)))
+            };
+            asker.ask(Check::BallotRepeated, place(finding, tables), text, answers);
         } else if let Some(names) = finding.text("names")
             && finding.code == Code::NamesAlike
         {

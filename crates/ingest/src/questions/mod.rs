@@ -7,7 +7,7 @@ mod answers;
 pub(crate) mod asker;
 mod check;
 pub(crate) mod columns;
-mod figures;
+pub(crate) mod figures;
 pub(crate) mod files;
 pub(crate) mod gaps;
 mod names;

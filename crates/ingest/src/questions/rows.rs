@@ -34,7 +34,11 @@ pub(crate) struct Context<'a> {
 
 pub(crate) fn check(table: &Table, context: &Context, asker: &mut Asker) {
     files::check(table, asker);
-    (0..table.width()).for_each(|column| check_status(table, column, context, asker));
+    for column in 0..table.width() {
+        if !asker.is_other_question(table, column) {
+            check_status(table, column, context, asker);
+        }
+    }
     for column in table.columns(Role::Time) {
         check_days(table, column, context, asker);
     }
@@ -390,7 +394,7 @@ fn check_roll(table: &Table, roll: &BTreeSet<String>, asker: &mut Asker) {
 
 /// Asks if `--keep` must choose among a voter's ballots, and the rows are not in chronological order.
 fn check_order(table: &Table, asker: &mut Asker) {
-    if table.keeps_by_time && table.has(Role::Voter) && table.is_oldest_first().is_none() {
+    if table.keeps_one && !table.is_ordered_by_time && table.has(Role::Voter) && table.is_oldest_first().is_none() {
         let text = msg!("ask-row-order");
         let advice = Answer::advice(msg!("hint-sort-by-time"));
         asker.doubt(

@@ -1,5 +1,7 @@
 //! The figures in the columns of a table, and in the rows around it.
 
+use saylau_sources::form::{Position, Times};
+use saylau_sources::values::moments;
 use saylau_tally::count::Account;
 
 use super::Table;
@@ -95,5 +97,22 @@ impl Table {
         let rows = parse_rows(&self.head.text[self.head.data.1..], self.head.opening.delimiter);
         let moments: Vec<_> = rows.filter_map(|row| moment(&row)).collect();
         if moments.is_sorted() { Some(true) } else { moments.iter().rev().is_sorted().then_some(false) }
+    }
+
+    /// Returns the column of times, if there is one and the count can read those of the first rows.
+    pub(crate) fn times(&self) -> Option<Times> {
+        let [column] = self.columns(Role::Time)[..] else { return None };
+        let rows = parse_rows(&self.head.text[self.head.data.1..], self.head.opening.delimiter);
+        let cells: Vec<String> = rows.map(|row| row.cell(column).to_owned()).filter(|cell| !cell.is_empty()).collect();
+        // Only a day after the twelfth shows whether it is written before its month.
+        let is_day_first = |cell: &str| match (&days(cell)[..], cell.split_once('/')) {
+            ([day], Some((first, _))) if day.day() > 12 && first.len() < 3 => Some(first.parse() == Ok(day.day())),
+            _ => None,
+        };
+        (!cells.is_empty() && cells.iter().all(|cell| moments(cell).is_some())).then(|| Times {
+            column: Position(column),
+            day_first: self.values(column).iter().find_map(|value| is_day_first(&value.text)),
+            newest_first: self.is_oldest_first() == Some(false),
+        })
     }
 }

@@ -105,8 +105,10 @@ pub(crate) struct Table {
     pub not_ballots: Vec<Marker>,
     /// The platform that wrote the table, if it is the export of a form.
     pub form: Option<Form>,
-    /// Whether the first or the last ballot of a voter counts.
-    pub keeps_by_time: bool,
+    /// Whether only the first or the last ballot of a voter counts.
+    pub keeps_one: bool,
+    /// Whether the count compares the times of these ballots, rather than their order.
+    pub is_ordered_by_time: bool,
     /// For each column that ballots are not grouped by, its cells without what differs from ballot to ballot.
     pub reduced: BTreeMap<usize, Vec<Value<'static>>>,
     /// For each group of ballots, a sort key of its lowest number.
@@ -149,7 +151,8 @@ impl Table {
             explained: Vec::new(),
             not_ballots: Vec::new(),
             form: None,
-            keeps_by_time: false,
+            keeps_one: false,
+            is_ordered_by_time: false,
             reduced: BTreeMap::new(),
             lowest: Vec::new(),
             within: Vec::new(),

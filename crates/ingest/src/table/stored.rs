@@ -185,7 +185,8 @@ impl Table {
             }
             self.not_ballots =
                 form.not_ballots.iter().filter(|marker| marker.column.0 < self.head.width).cloned().collect();
-            self.keeps_by_time = matches!(form.keep, Some(Keep::First | Keep::Last));
+            self.keeps_one = matches!(form.keep, Some(Keep::First | Keep::Last));
+            self.is_ordered_by_time = form.time.is_some();
         }
         for (role, column) in roles.into_iter().filter(|(_, column)| *column < self.head.width) {
             self.roles[column].get_or_insert(role);

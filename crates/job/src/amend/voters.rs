@@ -6,6 +6,7 @@ mod table;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_i18n::message::{Message, msg};
+use saylau_i18n::numbers;
 use saylau_ingest::import::{ImportError, Question, Role, joined};
 use saylau_ingest::{Check, ballots_cast};
 use saylau_manifest::manifest::{ColumnName, ForContests, OneOrMany, RegisterColumnsFormat, unspanned};
@@ -32,19 +33,21 @@ impl Editor<'_> {
     pub(super) fn apply_voters(&mut self) -> Result<(), ImportError> {
         let details = &self.request.details;
         if let Some(given) = &details.voters {
-            let (option, entitled) = match given {
+            match given {
                 Voters::Table(path) => {
                     let source = SideTable::read(path, self.request)?.without_signatures();
-                    (format!("--voters {}", path.display()), self.voters_from_table(source)?)
+                    let entitled = self.voters_from_table(source)?;
+                    self.write_voters(&format!("--voters {}", path.display()), entitled, self.plan.weight_unit())?;
                 }
                 Voters::Number(number) => {
-                    let option = format!("--voters {number}");
+                    let option = format!("--voters {}", number.text);
+                    let voters =
+                        number.in_units(self.plan.weight_decimals).map_err(|why| option_error(&option, why))?;
                     let entitled =
-                        self.voters_from_number(&option, VoterCounts { voters: Some(*number), present: None })?;
-                    (option, entitled)
+                        self.voters_from_number(&option, VoterCounts { voters: Some(voters), present: None })?;
+                    self.write_voters(&option, entitled, 1)?;
                 }
-            };
-            self.write_voters(&option, entitled)?;
+            }
         }
         if let Some(present) = details.present {
             let option = format!("--present {present}");
@@ -52,7 +55,7 @@ impl Editor<'_> {
                 return Err(option_error(&option, msg!("present-option-senate-only")));
             }
             let entitled = self.voters_from_number(&option, VoterCounts { voters: None, present: Some(present) })?;
-            self.write_voters(&option, entitled)?;
+            self.write_voters(&option, entitled, 1)?;
         }
         Ok(())
     }
@@ -153,10 +156,10 @@ impl Editor<'_> {
         )
     }
 
-    /// Writes the numbers of eligible and present voters into the text, scaled like the weights if ballots are
-    /// weighted. Returns an error if a constituency has more ballots than voters.
-    fn write_voters(&mut self, option: &str, entitled: VotersByContest) -> Result<(), ImportError> {
-        let unit = self.plan.weight_unit();
+    /// Writes the numbers of eligible and present voters into the text, those of the eligible times `unit`.
+    /// Returns an error if a constituency has more ballots than voters.
+    fn write_voters(&mut self, option: &str, entitled: VotersByContest, unit: u64) -> Result<(), ImportError> {
+        let decimals = self.plan.weight_decimals.unwrap_or(0);
         let (contests, counts) = (self.contests()?, &self.loaded.counts);
         let mut all = Vec::new();
         for ((contest, count), entitled) in contests.iter().zip(counts).zip(entitled) {
@@ -167,7 +170,12 @@ impl Editor<'_> {
                 if let Some(voters) = voters
                     && ballots > voters
                 {
-                    let reason = if is_divided(contest) {
+                    let written = |number: u64| {
+                        Message::in_each_language(|language| numbers::decimal(number, decimals, language))
+                    };
+                    let reason = if decimals > 0 {
+                        msg!("weights-exceed-voters", ballots = written(ballots), voters = written(voters))
+                    } else if is_divided(contest) {
                         msg!("place-ballots-exceed-voters", place = visible(id.as_str()), ballots, voters)
                     } else {
                         msg!("ballots-exceed-voters", ballots, voters)

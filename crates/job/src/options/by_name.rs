@@ -4,18 +4,19 @@ use std::str::FromStr;
 
 use jiff::civil::Date;
 use saylau_i18n::message::{Message, msg};
-use saylau_i18n::shell::shell_word;
-use saylau_ingest::import::{DraftChoices, ReadOptions, invalid_value, parse_flag, words};
-use saylau_manifest::threshold;
+use saylau_ingest::import::{
+    DraftChoices, ReadOptions, invalid_value, parse_flag, parse_threshold, require_percent, split_name,
+};
 use saylau_sources::ballots::Scanner;
 use saylau_sources::values;
 use saylau_tally::annulment::Area;
 use saylau_tally::law::Edition;
 use saylau_tally::rules::ranked::SkippedRanks;
-use saylau_tally::{Kind, Rule, Threshold};
+use saylau_tally::{Kind, Threshold};
 use serde::de::DeserializeOwned;
 
 use super::request::{Controls, Decisions, Details, Hierarchy, Voters};
+use super::voter_number::VoterNumber;
 use crate::decided::find_edition;
 use crate::input::InputKind;
 
@@ -87,32 +88,15 @@ impl Value<'_> {
         toml::Value::from(self.text).try_into().map_err(|_| self.invalid())
     }
 
-    /// Parses `share`, which is this value or a part of it.
-    fn parse_threshold(self, share: &str) -> Result<Threshold, Message> {
-        let option = format!("--{} {}", self.option, shell_word(self.text));
-        threshold::parse(share)
-            .map_err(|reason| msg!("code-with-detail-and-help", text = option, detail = reason, help = threshold::HELP))
-    }
-
-    /// Rejects a decimal fraction such as `0.67`, which as a percentage is no majority or quorum.
-    fn require_percent(self, threshold: Threshold) -> Result<Threshold, Message> {
-        let ratio = threshold.ratio();
-        let is_small = ratio.numerator() > 0 && u128::from(ratio.numerator()) * 100 <= u128::from(ratio.denominator());
-        if is_small && self.text.contains(['.', ',']) && !self.text.contains('%') {
-            return Err(msg!("share-may-be-fraction", option = self.option, share = self.text));
-        }
-        Ok(threshold)
-    }
-
     fn parse_bool(self) -> Result<bool, Message> {
         parse_flag(self.text).ok_or_else(|| self.invalid())
     }
 }
 
-/// Splits `NAME=SHARE`. The name may contain `=`, and the share may begin with `>=`.
+/// Splits `NAME=SHARE`.
 pub(crate) fn split_list_threshold(text: &str) -> Option<(&str, &str)> {
-    let (list, share) = text.rsplit_once("=>=").or_else(|| text.rsplit_once('='))?;
-    Some((list.trim(), share.trim())).filter(|(list, share)| !list.is_empty() && !share.is_empty())
+    let (list, share) = split_name(text);
+    Some((list?, share)).filter(|(_, share)| !share.is_empty())
 }
 
 impl Settings {
@@ -121,24 +105,25 @@ impl Settings {
         let Self { choices, details, decisions, hierarchy, named_files, .. } = self;
         match option {
             "kind" => choices.kind = value.parse_choice(Kind::OF_ELECTION, Kind::name)?,
-            "rule" => choices.rule = Some(value.parse_choice(Rule::DECIDING, Rule::name)?),
-            "seats" => choices.seats = Some(value.parse_positive()?),
+            "rule" | "seats" | "base" | "votes-each" => choices.set(option, text)?,
             "threshold" => {
-                let threshold = value.parse_threshold(text)?;
-                (choices.threshold, self.threshold_error) = (Some(threshold), value.require_percent(threshold).err());
+                choices.set(option, text)?;
+                if let (Some(threshold), (None, _)) = (choices.threshold, split_name(text)) {
+                    self.threshold_error = require_percent(option, text, threshold).err();
+                }
             }
             "threshold-in" => details.threshold_in = Some(value.parse_word()?),
             "list-threshold" => {
                 let (list, share) = split_list_threshold(text).ok_or_else(|| msg!("invalid-list-threshold", text))?;
-                details.list_thresholds.push((list.to_owned(), value.parse_threshold(share)?));
+                details.list_thresholds.push((list.to_owned(), parse_threshold(option, text, share)?));
             }
             "others" => details.others.push(value.non_empty()?),
-            "base" => choices.base = Some(value.parse_word()?),
+
             "method" => choices.method = Some(value.parse_word()?),
             "date" => choices.date = Some(value.parse_day()?),
             "id" => choices.id = Some(owned),
             "title" => choices.title = Some(owned),
-            "votes-each" => choices.votes_each = Some(DraftChoices::parse_votes_each(text)?),
+
             "profile" => self.profile = Some(owned),
 
             "second-round" => named_files.push((InputKind::SecondRound, owned)),
@@ -148,11 +133,9 @@ impl Settings {
                     value.parse_choice(&[false, true], |is_runoff| if is_runoff { "2" } else { "1" })?;
             }
             "withdrawn" => details.withdrawn.push(owned),
-            "voters" => match words::figure(text) {
+            "voters" => match VoterNumber::parse(text) {
                 Some(number) => details.voters = Some(Voters::Number(number)),
-                None if text.bytes().all(|byte| b"0123456789.,".contains(&byte)) => {
-                    return Err(msg!("voters-not-integer"));
-                }
+                None if text.bytes().all(|byte| b"0123456789.,".contains(&byte)) => return Err(value.invalid()),
                 None => named_files.push((InputKind::Voters, owned)),
             },
             "present" => details.present = Some(value.parse_positive()?),
@@ -196,7 +179,7 @@ impl Settings {
             "completes" => named_files.push((InputKind::Completed, owned)),
             "by-election" => hierarchy.is_by_election = value.parse_bool()?,
             "law" => self.edition = Some(find_edition(text)?),
-            "quorum" => self.quorum = Some(value.require_percent(value.parse_threshold(text)?)?),
+            "quorum" => self.quorum = Some(require_percent(option, text, parse_threshold(option, text, text)?)?),
             "expect" if text.contains('=') => {
                 self.controls.add_figures(text).ok_or_else(|| msg!("invalid-expect-option", text))?;
             }

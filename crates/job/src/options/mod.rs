@@ -6,3 +6,4 @@ pub(crate) mod errors;
 pub(crate) mod inline_candidates;
 pub(crate) mod request;
 pub(crate) mod typed;
+pub(crate) mod voter_number;

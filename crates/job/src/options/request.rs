@@ -14,6 +14,8 @@ use saylau_tally::election::Role;
 use saylau_tally::law::Edition;
 use saylau_tally::{Kind, Threshold, ThresholdIn};
 
+use super::voter_number::VoterNumber;
+
 /// The name under which write-ins are counted in an election governed by the law.
 const OTHER_CANDIDATES: &str = "Other candidates";
 
@@ -81,7 +83,7 @@ pub(crate) struct Details {
 #[derive(Clone, PartialEq)]
 pub(crate) enum Voters {
     /// The number of voters in the only constituency.
-    Number(u64),
+    Number(VoterNumber),
     /// A table by station, constituency or region, or with a row for each voter.
     Table(InputPath),
 }

@@ -74,6 +74,23 @@ impl Election {
         self.checked((seats > 0).ok_or_else(|| invalid_value("seats", "0")))
     }
 
+    /// Decides one of several questions by `rule`. `question` is the number of its column, or any part of its title
+    /// that fits only one.
+    pub fn rule_for(self, question: &str, rule: Rule) -> Self {
+        self.option("rule", format_args!("{question}={}", rule.name()))
+    }
+
+    /// Sets the number of seats of one [question](Self::rule_for). A voter may mark that many names.
+    pub fn seats_for(self, question: &str, seats: u64) -> Self {
+        self.option("seats", format_args!("{question}={seats}"))
+    }
+
+    /// Sets the share of the vote that one [question](Self::rule_for) needs.
+    pub fn threshold_for(mut self, question: &str, threshold: Threshold) -> Self {
+        self.settings.choices.question_mut(question).threshold = Some(threshold);
+        self
+    }
+
     /// Applies this edition of the law, such as `1998`, instead of the one in force on the day of voting.
     pub fn law(self, edition: &str) -> Self {
         self.option("law", edition)

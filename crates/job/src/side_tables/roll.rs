@@ -52,11 +52,16 @@ fn is_present(cell: &str) -> Option<bool> {
     }
 }
 
-/// Returns everyone who may vote, or `None` if the table is not a roll.
+/// Returns everyone who may vote, by each name, number and address that the table has; `None` if it is not a roll.
 pub(crate) fn voters(table: &SideTable) -> Option<BTreeSet<String>> {
-    let (index, presence) = (column(table)?, presence(table));
+    let (first, presence) = (column(table)?, presence(table));
+    let identifies = |index: &usize| {
+        let has_addresses = table.rows[1..].iter().any(|row| row[*index].contains('@'));
+        *index == first || has_addresses || (has(table.header(*index), "roll-header") && !table.is_place(*index))
+    };
+    let columns: Vec<usize> = table.columns().filter(identifies).collect();
     let rows = table.rows[1..].iter().filter(|row| presence.is_none_or(|index| is_present(&row[index]) != Some(false)));
-    Some(rows.map(|row| form::voter([row[index].as_str()].into_iter())).collect())
+    Some(rows.flat_map(|row| columns.iter().map(|index| form::voter([row[*index].as_str()].into_iter()))).collect())
 }
 
 /// Converts a roll into a table that can be summed: appends a `voters` column with 1 in every row, and rewrites the

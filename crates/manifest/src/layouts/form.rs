@@ -6,7 +6,7 @@ use std::mem::take;
 use saylau_i18n::message::msg;
 use saylau_sources::column_name::ColumnName;
 use saylau_sources::error::Error;
-use saylau_sources::form::{Form, Keep, Marker, Position, Question, Weight};
+use saylau_sources::form::{Form, Keep, Marker, Position, Question, Times, Weight};
 use toml::Spanned;
 
 use super::ballots::{NoVote, contest_mapping, has_plain_cells};
@@ -25,6 +25,7 @@ layout! {
         #[serde(default, skip_serializing_if = "Vec::is_empty")]
         pub voter: Vec<Position>,
         pub keep: Option<Spanned<Keep>>,
+pub time: Option<Times>,
         pub revision: Option<Spanned<u64>>,
         pub min_cells: Option<usize>,
         pub weight: Option<Weight>,
@@ -89,6 +90,7 @@ pub(super) fn form((context, span): TableContext, mut format: Answers) -> Result
         min_cells: format.min_cells,
         voter: format.voter,
         keep: format.keep.map(Spanned::into_inner),
+        time: format.time,
         weight: format.weight,
         not_ballots: format.not_ballots,
         questions: format.question.into_iter().map(Spanned::into_inner).collect(),

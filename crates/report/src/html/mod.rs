@@ -17,10 +17,14 @@ use std::fmt::Write as _;
 use std::sync::Arc;
 
 use askama::Template;
-use saylau_tally::text::{Id, Language, is_control};
-
+use saylau_i18n::{Words, key, numbers, tr};
+use saylau_record::digest;
+use saylau_record::error::Error;
+use saylau_record::record::Record;
+use saylau_record::state::{Progress, State};
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Contest, ContestKind};
+use saylau_tally::text::{Id, Language, is_control};
 
 use crate::format::render_error;
 use crate::view::annulments::AnnulledFigures;
@@ -35,6 +39,7 @@ use crate::view::facts::{self, Fact};
 use crate::view::headline::Headline;
 use crate::view::inputs::InputsView;
 use crate::view::lower_commissions::{self, AcceptedRow};
+use crate::view::minutes::minutes;
 use crate::view::near_misses::near_misses;
 use crate::view::near_threshold::Lens;
 use crate::view::palette::Palette;
@@ -42,11 +47,6 @@ use crate::view::parts::PartsTable;
 use crate::view::previous::PreviousView;
 use crate::view::status::{self, banner, reasons};
 use crate::view::{law, lookup, rounds, titles};
-use saylau_i18n::{Words, key, numbers, tr};
-use saylau_record::digest;
-use saylau_record::error::Error;
-use saylau_record::record::Record;
-use saylau_record::state::{Progress, State};
 
 pub(crate) use proof::{heading as proof_heading, render as render_proof};
 pub use slips::audit_slips;
@@ -102,6 +102,8 @@ struct Part<'a> {
     /// The message key of the heading above the constituencies (regions, for the Senate).
     places: &'static str,
     elected: Vec<Elected>,
+    /// The paragraph for the minutes of a meeting, or nothing.
+    minutes: Vec<String>,
     /// The near misses of a threshold or quorum, followed by the closest margins.
     nearest: Vec<MarginView>,
     /// The other margins, which are folded.
@@ -179,6 +181,7 @@ impl Part<'_> {
             ("certain", key!("section-certain"), self.certain().is_some()),
             ("elected", key!("section-elected"), !self.elected.is_empty()),
             ("1", self.places, only_contest.is_some() && decided.is_none()),
+            ("minutes", key!("section-minutes"), !self.minutes.is_empty()),
             ("deputies", key!("seated-title"), !self.deputies.is_empty()),
             ("parts", key!("parts-title"), !self.parts.is_empty()),
             ("close", key!("section-close"), !self.nearest.is_empty() || self.lens().is_some()),
@@ -214,7 +217,7 @@ pub(crate) fn render_report(record: &Record, stations: Stations, signed: &[Id], 
     let sha256 = record.sha256()?;
     let (mut parts, mut shared) = (Vec::new(), (String::new(), String::new()));
     for language in Language::ALL {
-        let words = Words::new(language);
+        let words = lookup::words(record, language);
         let chamber = Chamber::new(record, &words);
         let headline = Headline::new(record, chamber.as_ref(), &words);
         if language == Language::English {
@@ -386,6 +389,7 @@ fn render_part(
         progress,
         chamber,
         elected: Elected::all(record, &palette, words),
+        minutes: minutes(record, language).unwrap_or_default(),
         nearest,
         more,
         no_margins: closeness::unavailable_note(record, words),

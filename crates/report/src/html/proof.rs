@@ -1,7 +1,10 @@
 //! Renders a proof as a page whose figures can be compared with the paper protocol.
 
 use askama::Template;
-
+use saylau_i18n::{Words, key, tr};
+use saylau_record::error::Error;
+use saylau_record::proof::{Proof, Subject};
+use saylau_record::record::Record;
 use saylau_tally::count::Account;
 use saylau_tally::text::Language;
 
@@ -9,10 +12,6 @@ use crate::format::render_error;
 use crate::html::{self, EmbeddedData};
 use crate::view::status::banner;
 use crate::view::{contest, titles};
-use saylau_i18n::{Words, key, tr};
-use saylau_record::error::Error;
-use saylau_record::proof::{Proof, Subject};
-use saylau_record::record::Record;
 
 /// The page in one language.
 #[derive(Template)]
@@ -49,7 +48,7 @@ pub(crate) fn render(proof: &Proof, record: &Record) -> Result<Vec<u8>, Error> {
 }
 
 fn render_part(proof: &Proof, record: &Record, language: Language) -> Result<String, Error> {
-    let words = Words::new(language);
+    let words = crate::view::lookup::words(record, language);
     let subject = &proof.subject;
     let contest = record.election.contest(subject.contest());
     let constituency = contest.and_then(|contest| contest.constituency(subject.constituency()));
@@ -58,9 +57,9 @@ fn render_part(proof: &Proof, record: &Record, language: Language) -> Result<Str
     let accounts = accounts.map(|(account, figure)| {
         let name = words.account(account);
         let sum = if figure.stations == count.stations {
-            words.whole(figure.sum)
+            words.votes(figure.sum)
         } else {
-            tr!(words, "proof-partly", sum = words.whole(figure.sum), stations = words.whole(figure.stations))
+            tr!(words, "proof-partly", sum = words.votes(figure.sum), stations = words.whole(figure.stations))
         };
         (name, sum)
     });
@@ -79,7 +78,7 @@ fn render_part(proof: &Proof, record: &Record, language: Language) -> Result<Str
         banner: html::banner(record, &words),
         merged: (matches!(subject, Subject::Station { .. }) && count.stations > 1).then(|| tr!(words, "proof-merged")),
         accounts: accounts.collect(),
-        votes: votes.map(|(option, votes)| (option.name.get(language).to_owned(), words.whole(*votes))).collect(),
+        votes: votes.map(|(option, votes)| (option.name.get(language).to_owned(), words.votes(*votes))).collect(),
         root: &proof.root,
         record_sha256: &proof.record_sha256,
         words: &words,

@@ -23,7 +23,7 @@ use crate::format::render_error;
 use crate::view::abstentions::Abstentions;
 use crate::view::commission_decisions::OmittedStations;
 use crate::view::near_threshold::NearThreshold;
-use crate::view::regions::base_is_all_ballots;
+use crate::view::regions::ShareBase;
 use crate::view::titles::{self, in_all_languages};
 use crate::view::{lookup, rounds, standing};
 
@@ -65,6 +65,8 @@ pub(crate) struct Stations {
 struct Names {
     /// The messages of each language, by key.
     words: BTreeMap<&'static str, BTreeMap<String, String>>,
+    /// The decimal places of the weights, in whose units the figures are.
+    decimals: u8,
     regions: Vec<(String, Name)>,
     contests: Vec<ContestNames>,
 }
@@ -90,8 +92,7 @@ struct ContestNames {
 struct ConstituencyNames {
     id: String,
     name: Name,
-    /// Whether shares are relative to all ballots rather than to the votes.
-    ballots: bool,
+    base: ShareBase,
     options: Vec<Name>,
 }
 
@@ -144,6 +145,7 @@ pub(crate) fn stations(record: &Record, counts: &[impl Borrow<ContestCount>]) ->
             .into_iter()
             .map(|language| (language.code(), script_messages(language, &contests)))
             .collect(),
+        decimals: saylau_tally::mapping::weight_decimals(&record.mappings),
         regions: regions.into_iter().map(|(id, name)| (id.to_string(), name)).collect(),
         contests,
     };
@@ -224,7 +226,13 @@ fn pack_contest(
         constituencies: contest
             .constituencies
             .iter()
-            .map(|paper| constituency_names(paper, contest.determination(determinations, paper.id.as_str())))
+            .map(|paper| {
+                let decided = contest.determination(determinations, paper.id.as_str());
+                constituency_names(
+                    paper,
+                    decided.map_or(ShareBase::Votes, |decided| ShareBase::new(record, contest, decided)),
+                )
+            })
             .collect(),
         stations: rows.len(),
         columns,
@@ -279,11 +287,11 @@ fn rows<'a>(
     rows
 }
 
-fn constituency_names(constituency: &Constituency, decided: Option<&Determination>) -> ConstituencyNames {
+fn constituency_names(constituency: &Constituency, base: ShareBase) -> ConstituencyNames {
     ConstituencyNames {
         id: constituency.id.to_string(),
         name: Name::from_text(&in_all_languages(|words| titles::constituency(constituency, words))),
-        ballots: decided.is_some_and(base_is_all_ballots),
+        base,
         options: constituency.options.iter().map(|option| Name::from_text(&option.name)).collect(),
     }
 }

@@ -13,7 +13,7 @@ use super::contest::{ContestPart, Race};
 use super::reading;
 use crate::view::contest::{ConstituencyView, ballot_order, format_share, region_name, threshold};
 use crate::view::parts::PartsTable;
-use crate::view::regions::{base, base_is_all_ballots, pooled_note};
+use crate::view::regions::{ShareBase, pooled_note};
 use crate::view::steps::{self, Sentence, StepTable};
 
 /// The number of regions that fit across a sheet.
@@ -111,22 +111,24 @@ fn region_rows(part: &ContestPart, race: &Race, counts: &[&Count]) -> Vec<Vec<St
     let mut rows: Vec<Vec<String>> = Vec::new();
     for (column, count) in (1..).zip(counts) {
         let mut next = 0;
-        for (name, number) in part.accounts(count) {
+        for (name, (digits, _)) in part.accounts(count) {
             let at = rows.iter().position(|row| row[0] == name).unwrap_or_else(|| {
                 rows.insert(next, [name].into_iter().chain(counts.iter().map(|_| "–".to_owned())).collect());
                 next
             });
-            rows[at][column] = part.words.whole(number);
+            rows[at][column] = digits;
             next = at + 1;
         }
     }
     for index in ballot_order(race.paper, &race.count) {
         let cell = |count: &&Count| {
-            let (votes, whole) =
-                (count.votes[index], base(count, base_is_all_ballots(race.determination)).unwrap_or(0));
+            let (votes, whole) = (
+                count.votes[index],
+                ShareBase::new(part.record, part.contest, race.determination).of(count).unwrap_or(0),
+            );
             format!(
                 "{} ({})",
-                part.words.whole(votes),
+                part.words.votes(votes),
                 format_share(votes, whole, threshold(race.determination), part.words)
             )
         };

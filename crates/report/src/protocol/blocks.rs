@@ -1,10 +1,9 @@
 //! The building blocks of a protocol: headings, sentences and tables. The templates only lay these out, so the HTML and
 //! PDF versions always state the same facts.
 
-use serde::Serialize;
-
 use saylau_i18n::{Words, number_words};
 use saylau_tally::text::visible;
+use serde::Serialize;
 
 /// The maximum number of lines that are kept on one sheet. Keeping longer sections together would leave most of a sheet
 /// empty.
@@ -139,7 +138,14 @@ impl Block {
 
 /// Returns a number in digits and in words.
 pub(super) fn spell_number(number: u64, words: &Words) -> (String, String) {
-    (words.whole(number), number_words::in_words(number, words.language()))
+    spell_votes(number, &words.with_decimals(0))
+}
+
+/// Like [`spell_number`], for votes, ballots or voters. The decimals of a weight follow its words as a fraction.
+pub(super) fn spell_votes(units: u64, words: &Words) -> (String, String) {
+    let one = 10_u64.saturating_pow(words.decimals().into());
+    let fraction = if units.is_multiple_of(one) { String::new() } else { format!(" {}/{one}", units % one) };
+    (words.votes(units), number_words::in_words(units / one, words.language()) + &fraction)
 }
 
 /// Makes control characters visible. Reasons and file names may contain anything, including bidirectional overrides.

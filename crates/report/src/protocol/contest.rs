@@ -9,7 +9,7 @@ use saylau_tally::election::{Constituency, Contest, ContestKind};
 use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{Determination, Step, StepKey};
 
-use super::blocks::{Block, Column, Section, prepend_heading, spell_number};
+use super::blocks::{Block, Column, Section, prepend_heading, spell_number, spell_votes};
 use super::reading::strip_advice;
 use crate::view::accounts;
 use crate::view::contest::{ConstituencyView, ContestView, ballot_order, format_share};
@@ -143,7 +143,7 @@ impl<'r> ContestPart<'r> {
             let seats = seats
                 .map(|list| spell_number(list.taken(), words))
                 .map(|(digits, spelled)| format!("{digits} ({spelled})"));
-            let (votes, in_words) = spell_number(count.votes[index], words);
+            let (votes, in_words) = spell_votes(count.votes[index], words);
             [name, votes, in_words, row.share.clone(), seats.unwrap_or_default()]
         });
         let columns = [
@@ -170,7 +170,7 @@ impl<'r> ContestPart<'r> {
             |is_wanted: fn(&StepKey) -> bool| race.determination.steps.iter().filter(move |step| is_wanted(&step.key));
         let row = |step: &Step| {
             let compared = step.comparison?;
-            let [yes, all] = [compared.part, compared.whole].map(|number| words.whole(number));
+            let [yes, all] = [compared.part, compared.whole].map(|number| words.votes(number));
             let result = words.message(if compared.met { key!("column-majority") } else { key!("column-no-majority") });
             let share = format_share(compared.part, compared.whole, step.comparison, words);
             Some([wording::values(step, &names, words).take("region"), all, yes, share, result])

@@ -55,7 +55,7 @@ pub(crate) struct Protocol {
 impl Protocol {
     /// Builds the protocol from a record, the digest of its `record.json` and its signatures.
     pub(crate) fn new(record: &Record, record_sha256: &str, signatures: &Signatures, language: Language) -> Self {
-        let words = &Words::new(language);
+        let words = &crate::view::lookup::words(record, language);
         let (contests, palette) = (rounds::display_order(record).into_iter(), Palette::new(record));
         let contests: Vec<_> = contests.filter_map(|entry| ContestPart::new(record, entry, &palette, words)).collect();
         let annexes = Annexes::new(record, &contests, words);

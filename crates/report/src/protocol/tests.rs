@@ -89,7 +89,11 @@ fn protocols_spell_numbers_and_omit_program_terms() {
             });
             assert!(!figures.is_empty(), "{name}");
             for (_, row) in figures {
-                assert_eq!(in_words(number(&row[1]), language), row[2], "{name}");
+                let (units, one) =
+                    (number(&row[1]), 10_u64.pow(saylau_tally::mapping::weight_decimals(&record.mappings).into()));
+                let fraction =
+                    if units.is_multiple_of(one) { String::new() } else { format!(" {}/{one}", units % one) };
+                assert_eq!(in_words(units / one, language) + &fraction, row[2], "{name}");
             }
             let page = html(&document);
             for forbidden in [" --", "Saylau", "election.toml", "protocol-", "column-", "section-"] {

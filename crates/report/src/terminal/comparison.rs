@@ -2,6 +2,9 @@
 
 use std::fmt::Write as _;
 
+use saylau_i18n::wording::Names;
+use saylau_i18n::{Values, Words, key, tr};
+use saylau_record::record::Record;
 use saylau_tally::correction::Corrected;
 use saylau_tally::text::{Id, Language, visible};
 
@@ -10,16 +13,13 @@ use crate::comparison::{
 };
 use crate::view::corrections::{format_value, place_name};
 use crate::view::{lookup, standing, status, titles};
-use saylau_i18n::wording::Names;
-use saylau_i18n::{Values, Words, key, tr};
-use saylau_record::record::Record;
 
 /// The maximum number of stations or findings that are listed individually.
 pub(super) const MAX_LISTED: usize = 20;
 
 /// Renders the differences between two results.
 pub fn render_comparison(comparison: &Comparison, language: Language) -> String {
-    let words = Words::new(language);
+    let words = crate::view::lookup::words(&comparison.records[1], language);
     let mut text = String::new();
     let results = comparison.results.iter().zip(&comparison.records);
     for (key, (result, record)) in [key!("comparison-first"), key!("comparison-second")].into_iter().zip(results) {
@@ -113,9 +113,9 @@ pub(super) fn figure_line(figure: &ComparedFigure, names: &Names, words: &Words)
     };
     let delta = match (figure.first, figure.second) {
         (Some(first), Some(second)) if second > first => {
-            format!(" (+{})", words.whole(second - first))
+            format!(" (+{})", words.votes(second - first))
         }
-        (Some(first), Some(second)) => format!(" (−{})", words.whole(first - second)),
+        (Some(first), Some(second)) => format!(" (−{})", words.votes(first - second)),
         _ => String::new(),
     };
     format!("    {name}: {} → {}{delta}", format_value(figure.first, words), format_value(figure.second, words))

@@ -44,7 +44,7 @@ pub(super) fn lines(
     let row = |determination: &Determination| {
         let name = contest.constituency(&determination.constituency).map(|paper| titles::constituency(paper, words));
         let round = Round::new(record, contest, determination, words);
-        let number = |number: Option<u64>| number.map(|number| words.whole(number));
+        let number = |number: Option<u64>| number.map(|number| words.votes(number));
         let figures = round.as_ref().map(|round| {
             let [abstained, spoilt] = round.without_vote().map(|(_, figure)| number(figure));
             [number(round.count.account(Account::OnList)), number(round.ballots()), abstained, spoilt, round.turnout()]
@@ -91,7 +91,7 @@ fn short_outcome(round: &Round, words: &Words) -> Option<String> {
     {
         return None;
     }
-    let with_votes = |id| Some(format!("{} {}", names.option(id), words.whole(round.votes(id)?)));
+    let with_votes = |id| Some(format!("{} {}", names.option(id), words.votes(round.votes(id)?)));
     let (summary, least) = match &determination.outcome {
         Outcome::Figures => {
             (paper.options.iter().map(|option| with_votes(&option.id)).collect::<Option<Vec<_>>>()?.join(", "), None)

@@ -25,7 +25,7 @@ pub(super) fn lines(record: &Record, all: bool, words: &Words) -> Option<Vec<Str
     let row = |total: &Total| {
         let share = contest::format_share(total.votes, base, total.threshold, words);
         let seats = if total.seats > 0 { words.whole(total.seats) } else { String::new() };
-        vec![format!("  {}", total.name), words.whole(total.votes), share, seats]
+        vec![format!("  {}", total.name), words.votes(total.votes), share, seats]
     };
     let head = [String::new()]
         .into_iter()

@@ -32,7 +32,7 @@ pub fn render_to_sign(to_sign: &ToSign, language: Language) -> String {
     if record.is_what_if() {
         let _ = writeln!(text, "  {}", tr!(words, "standing-what-if", name = record.edition.name));
     }
-    for line in who_won(record, &words) {
+    for line in who_won(record, words.language()) {
         let _ = writeln!(text, "  {line}");
     }
     text + &format_digest(to_sign, &words)

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 use std::path::Path;
 
-use saylau_i18n::{Words, key, tr};
+use saylau_i18n::{Values, Words, key, tr};
 use saylau_record::record::Record;
 use saylau_record::signing::signatures::Signatures;
 use saylau_record::state::State;
@@ -21,6 +21,7 @@ use crate::view::chamber::{Chamber, PartySeats};
 use crate::view::closeness::{self, Certain};
 use crate::view::deputies::ListDeputies;
 use crate::view::headline::Headline;
+use crate::view::minutes::minutes;
 use crate::view::parts::PartsTable;
 use crate::view::{accounts, assumptions, contest, law, lookup, rounds, standing, status, titles};
 
@@ -60,7 +61,7 @@ impl Summary {
         origin: Origin,
         steps: bool,
     ) -> Self {
-        let words = &Words::new(language);
+        let words = &lookup::words(record, language);
         let (title, date) = (titles::election(&record.election, words), rounds::format_dates(record, words));
         let chamber = Chamber::new(record, words);
         let Headline { first, then, stand } = Headline::new(record, chamber.as_ref(), words);
@@ -75,6 +76,7 @@ impl Summary {
             figures.extend(steps::paragraphs(record, words));
         }
         figures.extend(Some(notes::flags(record, &headline, steps, words)).filter(|flags| !flags.is_empty()));
+        figures.extend(minutes(record, language).map(|lines| [vec![tr!(words, "section-minutes")], lines].concat()));
         let state = State::new(record, signatures);
         let label = match (&state, law::edition_in_force(record)) {
             (State::OtherEdition { edition }, Some(day)) => tr!(words, "state-other-edition-than", name = edition, day),
@@ -104,7 +106,7 @@ impl Summary {
     /// Describes how much was counted, such as "500 ballots from 4 polling stations". If `are_stations` is `false`, the
     /// units are called places.
     pub fn counted(record: &Record, are_stations: bool, language: Language) -> String {
-        let words = &Words::new(language);
+        let words = &lookup::words(record, language);
         let (first, second): (Vec<_>, Vec<_>) =
             record.election.contests.iter().partition(|contest| contest.first_round().is_none());
         let amount = |contests: &[&Contest]| {
@@ -117,7 +119,15 @@ impl Summary {
                 (None, votes) if contests.len() == 1 => (key!("read-votes"), *votes),
                 _ => (key!("read-contests"), contests.len() as u64),
             };
-            Some(words.say_number(key, "number", number))
+            let values = Values::default();
+            Some(words.say(
+                key,
+                &if key == "read-contests" {
+                    values.number("number", number, words)
+                } else {
+                    values.votes("number", number, words)
+                },
+            ))
         };
         let mut counted = amount(&first).unwrap_or_default();
         let places: BTreeSet<u64> =
@@ -252,7 +262,8 @@ fn certainty_lines(
 }
 
 /// Returns a headline, followed by a line for each contest if there are several.
-pub fn who_won(record: &Record, words: &Words) -> Vec<String> {
+pub fn who_won(record: &Record, language: Language) -> Vec<String> {
+    let words = &lookup::words(record, language);
     let headline = Headline::new(record, Chamber::new(record, words).as_ref(), words);
     let several = lookup::first_round_count(&record.election) > 1;
     let line = |(_, contest, result): (_, &Contest, &ContestResult)| {

@@ -10,7 +10,6 @@ use saylau_tally::election::{Constituency, Contest, ContestKind};
 use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::text::Id;
 
-use crate::terminal::summary::share_base;
 use crate::terminal::table::{self, Align};
 use crate::view::abstentions::Abstentions;
 use crate::view::list_results::{ListResults, shortfall};
@@ -87,11 +86,12 @@ impl<'r> Round<'r> {
 
     /// Returns the base of the percentages.
     fn share_base(&self) -> u64 {
-        share_base(self.determination).unwrap_or_else(|| self.count.votes_cast().unwrap_or(0))
+        contest::stated_base(self.record, self.contest, self.determination)
+            .unwrap_or_else(|| self.count.votes_cast().unwrap_or(0))
     }
 
     fn number(&self, number: Option<u64>) -> String {
-        number.map_or_default(|number| self.words.whole(number))
+        number.map_or_default(|number| self.words.votes(number))
     }
 
     fn share_of(&self, id: &Id) -> String {

@@ -12,6 +12,13 @@ mod verification;
 use std::collections::BTreeMap;
 use std::path::Path;
 
+use saylau_i18n::Words;
+use saylau_record::certification::Certification;
+use saylau_record::error::Error;
+use saylau_record::record::Record;
+use saylau_record::release::is_later;
+use saylau_record::secrecy::MergedRow;
+use saylau_record::state::State;
 use saylau_tally::election::{ContestKind, Election};
 use saylau_tally::finding::Source;
 use saylau_tally::text::{Id, Text};
@@ -21,13 +28,6 @@ use crate::html;
 use crate::signing::signer_ids;
 use crate::terminal::summary::who_won;
 use crate::view::titles;
-use saylau_i18n::Words;
-use saylau_record::certification::Certification;
-use saylau_record::error::Error;
-use saylau_record::record::Record;
-use saylau_record::release::is_later;
-use saylau_record::secrecy::MergedRow;
-use saylau_record::state::State;
 
 pub(crate) use self::checks::{
     check_blocking, check_browser_verifier, check_findings, check_inputs_list, check_page, check_rejected,
@@ -192,7 +192,7 @@ impl Verifiable for Record {
     }
 
     fn outcome(&self, words: &Words) -> Vec<String> {
-        who_won(self, words)
+        who_won(self, words.language())
     }
 
     fn is_provisional(&self) -> bool {

@@ -23,8 +23,10 @@ pub enum Abstentions {
 impl Abstentions {
     /// Determines how the abstentions of `contest` are counted.
     pub fn new(mappings: &[Mapping], contest: &Id) -> Self {
-        let is_relevant =
-            |mapping: &&Mapping| !mapping.check && mapping.contest.as_ref().is_none_or(|id| id == contest);
+        let is_relevant = |mapping: &&Mapping| {
+            let is_listed = || mapping.contests.is_empty() || mapping.contests.values().any(|id| id == contest);
+            !mapping.check && mapping.contest.as_ref().is_none_or(|id| id == contest) && is_listed()
+        };
         let has_abstentions = |account: Account| {
             mappings.iter().filter(is_relevant).any(|mapping| {
                 let headers = mapping.accounts.get(&account).into_iter().flatten().flat_map(|column| &column.header);

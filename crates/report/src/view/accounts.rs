@@ -64,7 +64,7 @@ pub(crate) fn rows(contest: &Contest, count: &Count, abstentions: Abstentions, w
             _ => words.message(&abstentions.account_key(account)),
         },
         number: figure.sum,
-        sum: words.whole(figure.sum),
+        sum: words.votes(figure.sum),
         partial: (figure.stations < count.stations)
             .then(|| tr!(words, "account-partial", reported = figure.stations, stations = count.stations)),
     };

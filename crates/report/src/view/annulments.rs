@@ -204,7 +204,7 @@ impl AnnulledFigures {
         let row = |figure: Corrected| {
             figures().next()?;
             let sum = figures().try_fold(0_u64, |sum, figures| sum.checked_add(figures.get(&figure)?))?;
-            Some([capitalize(&figure_name(&figure, &names, words)), words.whole(sum)])
+            Some([capitalize(&figure_name(&figure, &names, words)), words.votes(sum)])
         };
         let rows = Account::ALL.map(Corrected::Account).into_iter().chain(options).filter_map(row).collect();
 

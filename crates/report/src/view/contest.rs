@@ -25,7 +25,7 @@ use crate::view::near_threshold::{Lens, NearThreshold};
 use crate::view::palette::Palette;
 use crate::view::quorum::Quorum;
 use crate::view::ranked::Ranked;
-use crate::view::regions::{RegionTable, base_is_all_ballots};
+use crate::view::regions::{RegionTable, ShareBase, base_is_all_ballots};
 use crate::view::steps::{self, Block};
 use crate::view::{rounds, standing, titles};
 
@@ -226,7 +226,7 @@ impl ConstituencyView {
         let names = Names::new(election, &contest.id, &constituency.id, words);
         let empty = Count::empty(constituency.options.len());
         let count = sums.constituencies.get(&constituency.id).unwrap_or(&empty);
-        let stated = summary::share_base(determination);
+        let stated = stated_base(record, contest, determination);
         let base_number = stated.unwrap_or_else(|| count.votes_cast().unwrap_or(u64::MAX));
         let bar = threshold(determination);
         let void = outcome.is_some_and(is_void);
@@ -375,6 +375,14 @@ pub(crate) fn tally(record: &Record, contest: &Contest, result: &ContestResult, 
     wording::capitalize(&OUTCOME_KINDS.iter().filter_map(count).collect::<Vec<_>>().join(" · "))
 }
 
+/// Returns the base of the percentages, unless it is simply the sum of the votes.
+pub(crate) fn stated_base(record: &Record, contest: &Contest, determination: &Determination) -> Option<u64> {
+    match ShareBase::new(record, contest, determination) {
+        voters @ ShareBase::Voters => voters.of(record.count_of(&contest.id, &determination.constituency)?),
+        _ => summary::share_base(determination),
+    }
+}
+
 /// Returns a sentence that states the base of the percentages.
 pub(crate) fn base_line(
     record: &Record,
@@ -384,6 +392,7 @@ pub(crate) fn base_line(
     words: &Words,
 ) -> String {
     let key = match Abstentions::new(&record.mappings, &contest.id) {
+        _ if ShareBase::new(record, contest, determination) == ShareBase::Voters => key!("base-of-voters"),
         _ if !base_is_all_ballots(determination) => key!("base-of-votes"),
         Abstentions::None => key!("base-of-ballots"),
         _ => key!("base-with-abstentions"),
@@ -524,7 +533,7 @@ fn option_rows(
         OptionRow {
             name: name.to_owned(),
             beside: if name == beside { String::new() } else { beside.to_owned() },
-            votes: words.whole(votes),
+            votes: words.votes(votes),
             share: format_share(votes, row_context.base, lists.option_threshold(&option.id), words),
             // The full track represents the base of the share.
             fill: numbers::permille(votes, row_context.base),

@@ -2,7 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use saylau_tally::correction::{Corrected, Correction};
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Words, key, tr};
+use saylau_record::corrections::Corrections;
+use saylau_record::record::Record;
+use saylau_record::replaced;
+use saylau_tally::correction::{Corrected, Correction, WithheldCorrection};
 use saylau_tally::count::ContestSums;
 use saylau_tally::election::Election;
 use saylau_tally::law::ChangedOutcome;
@@ -12,12 +17,6 @@ use saylau_tally::text::{Id, visible};
 use crate::view::lookup;
 use crate::view::replacement::{ProtocolView, ReplacementView};
 use crate::view::titles::place;
-use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Words, key, tr};
-use saylau_record::corrections::Corrections;
-use saylau_record::record::Record;
-use saylau_record::replaced;
-use saylau_tally::correction::WithheldCorrection;
 
 /// The corrections of a record.
 pub(crate) struct CorrectionsView {
@@ -296,7 +295,7 @@ pub(super) fn figure_name(figure: &Corrected, names: &Names, words: &Words) -> S
 }
 
 pub(crate) fn format_value(number: Option<u64>, words: &Words) -> String {
-    number.map_or_else(|| tr!(words, "correction-not-reported"), |number| words.whole(number))
+    number.map_or_else(|| tr!(words, "correction-not-reported"), |number| words.votes(number))
 }
 
 /// Returns the display name of a contest and constituency.

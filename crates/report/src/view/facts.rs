@@ -47,12 +47,12 @@ pub(crate) fn contest_facts(record: &Record, contest: &Contest, turnout: Option<
     let figures = [(voters, count.account(Account::OnList)), ("ballots", accounts::ballots_cast(contest, &count))];
     // Ballot figures differ between contests, so show them only if there is just one.
     let is_single = lookup::first_round_count(&record.election) == 1;
-    let figures =
-        figures.into_iter().chain(Abstentions::new(&record.mappings, &contest.id).short_rows(&count)).filter_map(
-            |(key, number): (_, Option<_>)| {
-                if is_single { Some(Fact::from_number(&format!("fact-{key}"), number?, words)) } else { None }
-            },
-        );
+    let figures = figures
+        .into_iter()
+        .chain(Abstentions::new(&record.mappings, &contest.id).short_rows(&count))
+        .filter_map(|(key, number): (_, Option<_>)| {
+            if is_single { Some(Fact::new(&format!("fact-{key}"), number?, words.votes(number?), words)) } else { None }
+        });
     stations
         .into_iter()
         .chain(figures)

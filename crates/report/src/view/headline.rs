@@ -15,7 +15,7 @@ use crate::view::chamber::Chamber;
 use crate::view::contest::is_open;
 use crate::view::near_threshold::NearThreshold;
 use crate::view::palette::Palette;
-use crate::view::{assumptions, commission_decisions, lookup, outstanding, rounds, standing, titles};
+use crate::view::{assumptions, commission_decisions, lookup, minutes, outstanding, rounds, standing, titles};
 
 /// The headline of a result.
 #[derive(Default)]
@@ -206,12 +206,17 @@ fn contest_sentence(
         Outcome::Elected { elected } => (key!("headline-office"), names.option_values(elected)),
         Outcome::Adopted => (key!("headline-question-adopted"), Values::default()),
         Outcome::NotAdopted => (key!("headline-question-not-adopted"), Values::default()),
+        _ if minutes::is_meeting(record) && !is_open(determination) => (
+            key!("headline-other"),
+            Values::default().text("outcome", standing::outcome(record, contest, determination, words)),
+        ),
         _ => return None,
     };
     let place = if contest.constituencies.len() > 1 { contest.constituency(&determination.constituency) } else { None };
     let place = place.map_or_default(|place| format!(", {}", titles::constituency(place, words)));
     let title = titles::contest(&record.election, contest, words) + &place;
-    Some(words.say(key, &values.text("title", title)))
+    // A question mark needs no colon after it.
+    Some(words.say(key, &values.text("title", title)).replacen("?:", "?", 1))
 }
 
 /// Builds the headline for several contests: each outcome if there are few, or else the number of seats and questions
@@ -233,12 +238,12 @@ fn multi_contest_headline(record: &Record, last: &[(&Contest, &Determination)], 
         let so_far = words.say(key!("headline-contests"), &values.number("decided", decided as u64, words));
         return counting_headline((decided > 0).then_some(so_far), words);
     }
-    let each =
-        last.iter().map(
-            |(contest, entry)| {
-                if last.len() <= MAX_NAMED { contest_sentence(record, contest, entry, words) } else { None }
-            },
-        );
+    let is_listed = last.len() <= MAX_NAMED || minutes::is_meeting(record);
+    let each = last.iter().map(
+        |(contest, entry)| {
+            if is_listed { contest_sentence(record, contest, entry, words) } else { None }
+        },
+    );
     let has_answers = |(contest, entry): &(&Contest, &Determination)| {
         Names::new(&record.election, &contest.id, &entry.constituency, words).are_answers()
     };
@@ -247,6 +252,7 @@ fn multi_contest_headline(record: &Record, last: &[(&Contest, &Determination)], 
         let first = words.say(key!("headline-questions"), &values.number("adopted", adopted as u64, words));
         return Headline { first, then: None, stand: each.unwrap_or_default() };
     }
+    let (each, stand) = if last.len() <= MAX_NAMED { (each, Vec::new()) } else { (None, each.unwrap_or_default()) };
     let first = if let Some(each) = each {
         each.join(" ")
     } else if let Some(seats) =
@@ -256,7 +262,7 @@ fn multi_contest_headline(record: &Record, last: &[(&Contest, &Determination)], 
     } else {
         words.say(key!("headline-contests"), &values.number("decided", decided as u64, words))
     };
-    Headline::plain(first)
+    Headline { first, then: None, stand }
 }
 
 /// Builds the headline of an incomplete count. `so_far` states what is already decided.

@@ -73,7 +73,7 @@ impl<'r> ListTotals<'r> {
     pub(crate) fn to_view(&self, contest: &Contest, palette: &Palette, words: &Words) -> ConstituencyView {
         let row = |total: &Total| OptionRow {
             name: total.name.to_owned(),
-            votes: words.whole(total.votes),
+            votes: words.votes(total.votes),
             share: contest::format_share(total.votes, self.base, total.threshold, words),
             fill: numbers::permille(total.votes, self.base),
             colour: palette.party(total.key),

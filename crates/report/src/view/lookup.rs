@@ -1,11 +1,13 @@
 //! Queries on a record that several views need.
 
+use saylau_i18n::Words;
 use saylau_record::record::Record;
 use saylau_tally::election::{Constituency, Contest, Election};
 use saylau_tally::finding::Finding;
 use saylau_tally::law::ContestResult;
+use saylau_tally::mapping::weight_decimals;
 use saylau_tally::outcome::Determination;
-use saylau_tally::text::Id;
+use saylau_tally::text::{Id, Language};
 
 /// Returns each contest with its result.
 pub(crate) fn results(record: &Record) -> impl Iterator<Item = (&Contest, &ContestResult)> {
@@ -58,4 +60,9 @@ pub(crate) fn fully_counted<'r>(
     result: &'r ContestResult,
 ) -> impl Iterator<Item = &'r Determination> {
     result.determinations.iter().filter(|entry| record.progress_in(&result.contest, &entry.constituency).is_none())
+}
+
+/// Returns the messages of `language`, which write the votes of `record` as its weights were written.
+pub(crate) fn words(record: &Record, language: Language) -> Words {
+    Words::new(language).with_decimals(weight_decimals(&record.mappings))
 }

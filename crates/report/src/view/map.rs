@@ -3,21 +3,21 @@
 //!
 //! Classes are computed in integers, so a region with exactly 70% falls in the class that starts at 70%.
 
-use crate::view::accounts::sum_counts;
+use saylau_i18n::wording::Names;
+use saylau_i18n::{Words, numbers, tr};
+use saylau_record::record::Record;
 use saylau_tally::count::{Account, ContestSums, Count};
 use saylau_tally::election::{Contest, Region, Role};
 use saylau_tally::outcome::{Comparison, Determination, Outcome};
 use saylau_tally::text::Id;
 
+use crate::view::accounts::sum_counts;
 use crate::view::contest::{self, ballot_order};
 use crate::view::near_threshold::NearThreshold;
 use crate::view::palette::Palette;
-use crate::view::regions::{base, base_is_all_ballots};
+use crate::view::regions::ShareBase;
 use crate::view::tiles::{self, Tile};
 use crate::view::{lookup, standing};
-use saylau_i18n::wording::Names;
-use saylau_i18n::{Words, numbers, tr};
-use saylau_record::record::Record;
 
 /// The map of a contest, with all its display modes.
 pub(crate) struct MapView {
@@ -165,11 +165,11 @@ fn vote_modes(
 ) -> Option<Vec<Mode>> {
     let constituency = contest.constituency(&only.constituency)?;
     let (nation, regions) = (sums.constituencies.get(&constituency.id)?, sums.regions.get(&constituency.id)?);
-    let (all, bar) = (base_is_all_ballots(only), contest::threshold(only));
+    let (base, bar) = (ShareBase::new(record, contest, only), contest::threshold(only));
     let share = |index: usize| {
         move |region: &Id| {
             let count = regions.get(region)?;
-            Some((*count.votes.get(index)?, base(count, all)?))
+            Some((*count.votes.get(index)?, base.of(count)?))
         }
     };
     let place = |id: &Id| lookup::option_index(constituency, id);
@@ -194,7 +194,7 @@ fn vote_modes(
             return (None, TileView { beside: tr!(words, "map-tie"), ..empty });
         };
         let colour = palette.option(contest, constituency, nation, &constituency.options[*leader].id);
-        let base = base(count, all).unwrap_or(0);
+        let base = base.of(count).unwrap_or(0);
         let tile = TileView {
             class: format!("tint p{colour}"),
             value: contest::format_share(most, base, bar, words),

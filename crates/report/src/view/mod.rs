@@ -29,6 +29,7 @@ pub(crate) mod lower_commissions;
 pub(crate) mod map;
 pub(crate) mod mappings;
 pub(crate) mod margins;
+pub(crate) mod minutes;
 pub(crate) mod near_misses;
 pub(crate) mod near_threshold;
 pub(crate) mod notices;

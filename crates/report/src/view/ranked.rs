@@ -9,7 +9,7 @@ use saylau_record::record::Record;
 use saylau_tally::election::{Constituency, Contest};
 use saylau_tally::outcome::{Determination, Outcome, RankedRound, StepKey, Value};
 use saylau_tally::rules::ranked::Method;
-use saylau_tally::text::{Id, Language};
+use saylau_tally::text::Id;
 
 /// The number of rounds that fit across a sheet or screen.
 const ROUNDS_PER_TABLE: usize = 5;
@@ -163,14 +163,12 @@ struct RoundFormatter<'a> {
 impl RoundFormatter<'_> {
     /// Formats votes. Whole numbers have no decimals, and all others have the method's full precision.
     fn votes(&self, units: u64) -> String {
-        let language = self.words.language();
-        let whole = self.words.whole(units / self.method.one());
-        match self.method.votes(units).to_string().split_once('.') {
-            Some((_, decimals)) if !units.is_multiple_of(self.method.one()) => {
-                format!("{whole}{}{decimals}", if language == Language::English { '.' } else { ',' })
-            }
-            _ => whole,
+        let one = self.method.one();
+        if units.is_multiple_of(one) {
+            return self.words.votes(units / one);
         }
+        let places = u8::try_from(one.ilog10()).unwrap_or(0).saturating_add(self.words.decimals());
+        numbers::decimal(units, places, self.words.language())
     }
 
     /// Returns the round in which a candidate was elected or eliminated (or else the last round), and their votes in

@@ -2,8 +2,9 @@
 
 use saylau_i18n::{Words, numbers, tr};
 use saylau_record::record::Record;
+use saylau_tally::CustomRule;
 use saylau_tally::count::{Account, ContestSums, Count};
-use saylau_tally::election::Contest;
+use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::outcome::{Determination, StepKey};
 use saylau_tally::text::Id;
 
@@ -62,15 +63,15 @@ impl RegionTable {
         order.truncate(MAX_COLUMNS);
         let named = record.election.regions.iter().map(|region| &region.id).filter(|id| regions.contains_key(*id));
         let unnamed = regions.keys().filter(|id| record.election.regions.iter().all(|region| &region.id != *id));
-        let (all_ballots, bar) = (base_is_all_ballots(determination), threshold(determination));
+        let (base, bar) = (ShareBase::new(record, contest, determination), threshold(determination));
         let row = |id: &Id| {
             let count = &regions[id];
-            let base = base(count, all_ballots).unwrap_or(0);
+            let base = base.of(count).unwrap_or(0);
             let most = count.votes.iter().copied().max().unwrap_or(0);
             let cell = |index: &usize| {
                 let number = count.votes[*index];
                 RegionCell {
-                    votes: words.whole(number),
+                    votes: words.votes(number),
                     share: format_share(number, base, bar, words),
                     leads: number == most && most > 0,
                 }
@@ -110,14 +111,42 @@ pub(crate) fn base_is_all_ballots(determination: &Determination) -> bool {
     determination.steps.iter().any(|step| matches!(step.key, StepKey::BaseBallots | StepKey::BaseBallotsSummed))
 }
 
-/// Returns the base of a region's shares, defined in the same way as nationally.
-pub(crate) fn base(count: &Count, all_ballots: bool) -> Option<u64> {
-    let votes = count.votes_cast().ok()?;
-    if !all_ballots {
-        return Some(votes);
+/// What the shares of a ballot paper are relative to.
+#[derive(Clone, Copy, PartialEq, Eq, serde::Serialize)]
+#[serde(rename_all = "kebab-case")]
+pub(crate) enum ShareBase {
+    Votes,
+    Ballots,
+    /// The valid ballots, where each may mark several names.
+    Voters,
+}
+
+impl ShareBase {
+    pub(crate) fn new(record: &Record, contest: &Contest, determination: &Determination) -> Self {
+        let has_marks =
+            contest.votes_each > 1 && matches!(contest.kind, ContestKind::Custom(CustomRule::Plurality { .. }));
+        // Points may exceed the ballots.
+        let has_voters = |count: &Count| count.votes.iter().all(|votes| Some(*votes) <= count.account(Account::Valid));
+        if base_is_all_ballots(determination) {
+            Self::Ballots
+        } else if has_marks && record.count_of(&contest.id, &determination.constituency).is_some_and(has_voters) {
+            Self::Voters
+        } else {
+            Self::Votes
+        }
     }
-    let others = [Account::Invalid, Account::NotCounted].into_iter().filter_map(|account| count.account(account));
-    count.account(Account::InBoxes).or_else(|| others.into_iter().try_fold(votes, u64::checked_add))
+
+    /// Returns the base of the shares in a count.
+    pub(crate) fn of(self, count: &Count) -> Option<u64> {
+        let votes = count.votes_cast().ok()?;
+        let mut others =
+            [Account::Invalid, Account::NotCounted].into_iter().filter_map(|account| count.account(account));
+        match self {
+            Self::Votes => Some(votes),
+            Self::Ballots => count.account(Account::InBoxes).or_else(|| others.try_fold(votes, u64::checked_add)),
+            Self::Voters => count.account(Account::Valid),
+        }
+    }
 }
 
 fn turnout(count: &Count, words: &Words) -> Option<String> {

@@ -313,6 +313,7 @@ impl BallotCounter<'_> {
             contest: reading.tallies[tally].located.contest,
             entered: vec![(tally, mark)],
             weight: 1,
+            moments: None,
             is_fully_counted: true,
         });
     }

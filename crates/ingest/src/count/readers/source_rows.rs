@@ -248,6 +248,8 @@ pub(crate) struct NumberedBallot {
     pub entered: Vec<(usize, Mark)>,
     /// The number of ballots that the row represents.
     pub weight: u64,
+    /// When it was sent, if the day comes before the month and if it comes after it.
+    pub moments: Option<[i64; 2]>,
     /// Whether the row was counted in all of its contests.
     pub is_fully_counted: bool,
 }

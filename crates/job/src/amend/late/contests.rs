@@ -5,10 +5,10 @@ use saylau_i18n::message::msg;
 use saylau_ingest::Check;
 use saylau_ingest::import::{Answer, Argument, Candidate, DraftChoices, ImportError};
 use saylau_manifest::manifest::{RuleFormat, unspanned};
-use saylau_tally::Kind;
 use saylau_tally::election::{Contest, ContestKind, Role};
 use saylau_tally::iter::single;
 use saylau_tally::text::{Id, Language};
+use saylau_tally::{Kind, Rule};
 
 use super::Addition;
 use crate::amend::Editor;
@@ -53,8 +53,23 @@ impl Editor<'_> {
             ContestKind::Referendum { .. } => Kind::Referendum,
             ContestKind::Custom(_) => Kind::Custom,
         };
-        let mut stored = self.plan.draft.format.contest.iter().map(toml::Spanned::get_ref);
-        let rule = stored.find(|contest| is(&contest.id, &first.id)).and_then(|contest| contest.rule.clone());
+        let rule_of = |own: &Contest| {
+            let mut stored = self.plan.draft.format.contest.iter().map(toml::Spanned::get_ref);
+            stored.find(|contest| is(&contest.id, &own.id))?.rule.as_ref()
+        };
+        let terms = |own: &Contest| (rule_of(own).map(|rule| *rule.get_ref().rule.get_ref()), own.votes_each);
+        if kind == Kind::Custom && contests.iter().any(|own| terms(own) != terms(first)) {
+            let mut choices = DraftChoices { date: Some(date), ..DraftChoices::default() };
+            for contest in contests {
+                let (own, (rule, votes_each)) = (choices.question_mut(contest.id.as_str()), terms(contest));
+                (own.rule, own.votes_each) = (rule, (votes_each > 1).then_some(votes_each));
+                // These files are only read, and every ranked rule reads them alike.
+                own.rule = own.rule.map(|rule| if rule.is_ranked() { Rule::InstantRunoff } else { rule });
+                own.seats = Some(1);
+            }
+            return Ok((choices, None));
+        }
+        let rule = rule_of(first).cloned();
         // No outcome is computed from these files alone, and they may lack the lists that these settings refer to.
         let rule = rule.map(toml::Spanned::into_inner).map(|rule| {
             let has_local_seats = first.constituencies.iter().any(|paper| paper.seats.is_some());

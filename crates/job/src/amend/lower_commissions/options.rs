@@ -21,6 +21,7 @@ const OWN_NUMBERS: &str = "station=part,station";
 /// Returns an error for an option that would be ignored.
 pub(super) fn reject_ignored(Request { choices, details, reading, .. }: &Request) -> Result<(), ImportError> {
     let given = [
+        ("--rule NAME=…", !choices.questions.is_empty()),
         ("--seats", choices.seats.is_some()),
         ("--threshold", choices.threshold.is_some()),
         ("--base", choices.base.is_some()),

@@ -12,6 +12,7 @@ use saylau_sources::form::{Form, Keep};
 use saylau_sources::nearest::did_you_mean;
 use saylau_sources::reason::Reason;
 use saylau_sources::sheet::{Row, RowPlace, Sheet, text};
+use saylau_sources::values::moments;
 use saylau_tally::election::Role;
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::mapping::Mapping;
@@ -93,6 +94,8 @@ struct MatchedContest<'a> {
     options: Vec<Option<&'a Id>>,
     /// Whether any ballot has a rank other than the first.
     is_ranked: bool,
+    /// Whether only abstentions count as blank.
+    has_abstentions: bool,
     warnings: WarningCounts,
 }
 
@@ -234,6 +237,7 @@ impl<'a> CvrCounter<'a> {
             write_in,
             options: Vec::new(),
             is_ranked: false,
+            has_abstentions: self.scope.settings.sources.iter().any(|source| has_abstentions(source, contest)),
             warnings: WarningCounts::default(),
         }
     }
@@ -293,7 +297,10 @@ impl<'a> CvrCounter<'a> {
                     self.rankings.add(scope, (tally, &self.tallies[tally]), (marks, ballot.times), read)?;
                 (mark, Some(ranking_ref))
             }
-            None => (classify_marks(marks, election_contest.votes_each, option_index)?, None),
+            None => match classify_marks(marks, election_contest.votes_each, option_index)? {
+                Mark::Blank if matched.has_abstentions && !marks.abstains => (Mark::Invalid, None),
+                mark => (mark, None),
+            },
         };
         let first = marks.votes.iter().map(|vote| vote.rank).min();
         let warnings = WarningCounts {
@@ -368,6 +375,7 @@ impl<'a> CvrCounter<'a> {
                 contest,
                 entered: self.entered.clone(),
                 weight: ballot.times,
+                moments: form.and_then(|form| moments(text(ballot.row.cell(form.time?.column.0)))),
                 is_fully_counted,
             });
         }
@@ -427,11 +435,19 @@ impl<'a> CvrCounter<'a> {
                 }
             }
         }
-        for blank in &self.source.ballots.blank {
+        let questions = self.source.ballots.form.iter().flat_map(|form| &form.questions);
+        for blank in self.source.ballots.blank.iter().chain(questions.flat_map(|question| &question.abstained)) {
             mapping.choices.entry(visible(blank).into_owned()).or_insert_with(|| "blank".to_owned());
         }
         Some(mapping)
     }
+}
+
+/// Returns `true` if `source` is a form with a word for abstentions, and has the contest with this index.
+fn has_abstentions(source: &SourceSettings, contest: usize) -> bool {
+    let (Some(form), Layout::Cvr { contests, .. }) = (&source.ballots.form, &source.layout) else { return false };
+    form.questions.iter().any(|question| !question.abstained.is_empty())
+        && contests.only.iter().chain(contests.positions.values()).any(|position| *position == contest)
 }
 
 /// Resolves a choice in the file to an option: by the source's mapping, or else by identifier or name.
