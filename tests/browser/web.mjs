@@ -416,7 +416,7 @@ for (const [language, kind, areas, figures, expected] of [
 test("electors that the law asks for are taken from a column, and a row that stands twice is left out", async () => {
   await page.add(file("senate.csv", "region,A1,candidate,votes\nAkmola,150,Ash,61\nAkmola,150,Elm,27\nAktobe,210,Oak,83\nAktobe,210,Fir,44\n"));
   await page.fill({ kind: "senate", date: "1999-09-17" });
-  assert.match(await page.text(".question p"), /“A1” contains figures but has no role/);
+  assert.match(await page.text(".question p"), /What are the figures under “A1”/);
   await page.set("#role-0-2", "on_list");
   assert.deepEqual((await sameAsTheCommand()).outcomes.flatMap(({ elected }) => elected), ["Ash", "Oak"]);
   await page.begin();
@@ -629,7 +629,7 @@ test("a correction that does not match a replaced file can be dropped", async ()
 const DISTRICTS = "District,Seats,Party,Votes\nNorth,9,Ash,600\nNorth,9,Elm,310\nSouth,2,Ash,110\nSouth,2,Elm,1500\n";
 for (const [when, fields, isAsked] of [
   ["at once", { kind: "custom", rule: "party-list" }, false],
-  ["after one number was entered", { kind: "custom", rule: "plurality", seats: "11" }, true],
+  ["after one number was entered", { kind: "custom", rule: "plurality", seats: "11" }, false],
   ["for a maslikhat", { kind: "maslikhat" }, true],
 ]) {
   test(`a column of seats gives each district its own, ${when}`, async () => {
@@ -639,7 +639,7 @@ for (const [when, fields, isAsked] of [
     if (isAsked) {
       assert.match(await page.text("#ask-seats p"), /“Seats”.*“District”/);
       assert.deepEqual([await page.has("#save-result"), await page.has(".message")], [false, false]);
-      if (fields.seats) await pictures("seats");
+      await pictures("seats");
       await clickOn("#own-seats");
     }
     const { outcomes } = await sameAsTheCommand();
@@ -969,6 +969,7 @@ test("a meeting has a row of settings for each question, and one result", async 
   assert.equal(await page.value("document.querySelector('#question-1-seats').value"), "2");
   await page.set("#question-2-threshold", "2/3").then(page.idle);
   await answer("--keep last");
+  await pictures("meeting");
   const { outcomes, written } = await sameAsTheCommand();
   assert.deepEqual(outcomes.map(({ kind, elected }) => elected?.join() ?? kind), ["Ben", "Dan,Eve", "not-adopted"]);
   assert.match(readFileSync(join(written, "report.html"), "utf8"), /Yes — 3; No — 2; abstained — 1/);

@@ -171,7 +171,7 @@ pub(super) fn settle(items: &[Item], request: &Request) -> Result<Vec<Terms>, Me
             Some(Marking::InRows) => named.seats.is_some(),
             Some(Marking::Other) | None => false,
         };
-        if allows_marks && rule == Some(Rule::Plurality) {
+        if allows_marks && stated.kind == Kind::Custom && rule.is_none_or(|rule| rule == Rule::Plurality) {
             choices.votes_each = named.votes_each.or(named.seats.and(seats)).or(choices.votes_each).or(seats);
         }
         Terms { choices, named, name }

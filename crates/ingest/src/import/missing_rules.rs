@@ -14,7 +14,8 @@ pub(super) fn check(contests: &[Contest], request: &Request, asker: &mut Asker) 
         return;
     }
     let is_question = |contest: &&Contest| {
-        contest.follows.is_none() && contest.terms.name.is_some() && contest.parts.iter().all(Part::contains_ballots)
+        let is_of_meeting = request.choices.has_named_rules() || contest.parts.iter().all(Part::contains_ballots);
+        contest.follows.is_none() && contest.terms.name.is_some() && is_of_meeting
     };
     let questions: Vec<(&Contest, u64)> =
         contests.iter().filter(is_question).map(|own| (own, most_marks(own))).collect();
@@ -47,9 +48,14 @@ pub(super) fn check(contests: &[Contest], request: &Request, asker: &mut Asker) 
     }
 }
 
-/// Returns the most names that a ballot of `contest` marks, or 1 if it has ranks or points.
+/// Returns the most names that a ballot of `contest` marks, or 1 if it has ranks, points or totals.
 fn most_marks(contest: &Contest) -> u64 {
-    let most = contest.parts.iter().filter_map(|part| Some(part.most_choices()?.0)).max();
+    let most = contest
+        .parts
+        .iter()
+        .filter(|part| part.contains_ballots())
+        .filter_map(|part| Some(part.most_choices()?.0))
+        .max();
     if contest.is_ranked || contest.votes_each.is_some() { 1 } else { most.unwrap_or(0).max(1) as u64 }
 }
 
