@@ -970,6 +970,7 @@ test("a meeting has a row of settings for each question, and one result", async 
   await page.set("#question-2-threshold", "2/3").then(page.idle);
   await answer("--keep last");
   await pictures("meeting");
+  assert.equal(await page.value("[...document.querySelectorAll('.paper tfoot')].at(-1).textContent"), "Abstained1Spoilt ballots0");
   const { outcomes, written } = await sameAsTheCommand();
   assert.deepEqual(outcomes.map(({ kind, elected }) => elected?.join() ?? kind), ["Ben", "Dan,Eve", "not-adopted"]);
   assert.match(readFileSync(join(written, "report.html"), "utf8"), /Yes — 3; No — 2; abstained — 1/);

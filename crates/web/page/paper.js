@@ -74,10 +74,12 @@ export const constituencyName = id => /^\d+$/.test(id) ? words().constituency({ 
 /** @param {number} votes */
 const shown = votes => weight(votes, state.reply?.reading?.decimals ?? 0);
 
-/** The spoilt ballots beside the votes, where every station states them. @param {Paper} paper */
+/** The abstentions and the spoilt ballots beside the votes, where every station states them. @param {Paper} paper */
 function spoiltView(paper) {
-  const spoilt = countedPaper(paper)?.spoilt;
-  return typeof spoilt === "number" && h("tfoot", {}, h("tr", {}, h("th", { scope: "row" }, words().fates.spoilt), h("td", { class: "votes" }, shown(spoilt)), isNewCount() && h("td")));
+  const { spoilt, abstained } = countedPaper(paper) ?? {};
+  const row = (/** @type {string} */ label, /** @type {number | null | undefined} */ figure) =>
+    typeof figure === "number" && h("tr", {}, h("th", { scope: "row" }, label), h("td", { class: "votes" }, shown(figure)), isNewCount() && h("td"));
+  return typeof spoilt === "number" && h("tfoot", {}, row(words().abstained, abstained), row(words().fates.spoilt, spoilt));
 }
 
 /** @param {Paper} paper @param {boolean} isNamed @param {Table[]} tables */

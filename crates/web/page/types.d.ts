@@ -49,7 +49,7 @@ interface Result { id: string; headline: Worded; sha256: string; provisional: bo
 interface Station { id: string; constituency: string; votes: number[]; accounts: [string, number][] }
 interface Contest {
   id: string; title: Worded; runoff: boolean; ranked: boolean; stations: Station[];
-  papers: { constituency: string; spoilt: number | null; options: { id: string; name: Worded; role: string }[] }[];
+  papers: { constituency: string; spoilt: number | null; abstained: number | null; options: { id: string; name: Worded; role: string }[] }[];
 }
 interface Verification { passed: boolean; provisional: boolean; sha256: string | null; text: Worded }
 

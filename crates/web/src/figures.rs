@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use saylau_job::Decided;
+use saylau_report::Abstentions;
 use saylau_tally::count::{Account, ContestCount, ContestSums, StationCount};
 use saylau_tally::election::{BallotOption, Constituency, Contest};
 use serde_json::{Value, json};
@@ -24,7 +25,8 @@ pub(crate) fn contests(decided: &Decided) -> Value {
             .enumerate()
             .filter(|(index, count)| *index < MAX_STATIONS || flagged.contains(&count.station));
         let sums = count.sums().ok();
-        let papers = contest.constituencies.iter().map(|constituency| paper(constituency, sums.as_ref()));
+        let abstentions = Abstentions::new(&loaded.mappings, &contest.id);
+        let papers = contest.constituencies.iter().map(|constituency| paper(constituency, sums.as_ref(), abstentions));
         json!({
             "id": contest.id,
             "title": localised(|language| contest.title.get(language)),
@@ -37,10 +39,13 @@ pub(crate) fn contests(decided: &Decided) -> Value {
     loaded.election.contests.iter().zip(&loaded.counts).map(contest).collect()
 }
 
-fn paper(paper: &Constituency, sums: Option<&ContestSums>) -> Value {
-    let spoilt = sums.and_then(|sums| sums.constituencies.get(&paper.id)?.account(Account::Invalid));
+fn paper(paper: &Constituency, sums: Option<&ContestSums>, abstentions: Abstentions) -> Value {
+    let count = sums.and_then(|sums| sums.constituencies.get(&paper.id));
+    let spoilt =
+        count.and_then(|count| Some(abstentions.figure(Account::Invalid, count.account(Account::Invalid)?, count)));
+    let abstained = count.and_then(|count| abstentions.number(count));
     let option = |option: &BallotOption| json!({ "id": option.id, "name": localised(|language| option.name.get(language)), "role": option.role });
-    json!({ "constituency": paper.id, "spoilt": spoilt, "options": paper.options.iter().map(option).collect::<Value>() })
+    json!({ "constituency": paper.id, "spoilt": spoilt, "abstained": abstained, "options": paper.options.iter().map(option).collect::<Value>() })
 }
 
 fn station(station: &StationCount) -> Value {

@@ -44,7 +44,7 @@ impl Abstentions {
     }
 
     /// Returns the number of abstentions in a count, if it is known.
-    pub(crate) fn number(self, count: &Count) -> Option<u64> {
+    pub fn number(self, count: &Count) -> Option<u64> {
         if self == Self::Blank { count.account(Account::Blank) } else { None }
     }
 

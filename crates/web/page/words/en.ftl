@@ -217,6 +217,7 @@ fates =
     .spoilt = Spoilt ballots
     .against-all = Against all
     .out = Leave out
+abstained = Abstained
 aList = Party list
 sameAs = The same as { $name }
 takenOff = Also in the files

@@ -207,6 +207,7 @@ fates =
     .spoilt = Жарамсыз
     .against-all = Бәріне қарсы
     .out = Санамау
+abstained = Қалыс қалды
 aList = Тізім
 sameAs = Басқаша жазылған: { $name }
 takenOff = Файлдардағы басқа атаулар

@@ -219,6 +219,7 @@ fates =
     .spoilt = Недействительные
     .against-all = Против всех
     .out = Не учитывать
+abstained = Воздержались
 aList = Список
 sameAs = То же, что { $name }
 takenOff = Ещё в файлах
