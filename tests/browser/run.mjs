@@ -2,7 +2,7 @@
 // search, addresses, light and dark, no network, and no script but its own. And verify.html, with the folder of a result dropped on it
 // (verified.mjs).
 //
-//   cargo build && node tests/browser/run.mjs [first|small|nation|names|accessible|kinds|answers|verified]...
+//   cargo build && node tests/browser/run.mjs [first|small|nation|names|accessible|kinds|answers|night|verified]...
 //
 // It needs Node.js 26 and Chromium, and no package. CHROMIUM names the browser and SAYLAU the program; PICTURES names a folder that gets
 // pictures of the pages, to be looked at. With AXE=path/to/axe.min.js (npm install axe-core, anywhere) the pages are also held to
@@ -14,6 +14,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { answers } from "./answers.mjs";
 import { open } from "./chromium.mjs";
+import { night } from "./night.mjs";
 import { verified } from "./verified.mjs";
 
 const ROOT = join(dirname(fileURLToPath(import.meta.url)), "../..");
@@ -91,6 +92,7 @@ const violations = async () => {
 
 const GROUPS = {
   answers: () => answers({ page, work, saylau, certified, expect, same, until, picture }),
+  night: () => night({ page, work, saylau, expect, same, until, quiet, picture }),
   verified: () => verified({ page, work, saylau, expect, same, until, quiet, picture, violations }),
 
   /** What the first screen of a phone and of a desktop says of each election of the Constitution, certified from its ballots. */

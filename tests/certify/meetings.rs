@@ -8,7 +8,7 @@ use saylau::{Election, Input, Kind, Language, Rule};
 use saylau_ingest::{ContestKind, CsvFile, CustomRule, Import};
 use saylau_testing::{Like, assert_in_order, stride};
 
-use super::{Outcome, Workdir, outcome};
+use super::{Outcome, Workdir, assert_says, outcome};
 
 const HEADER: &str = "Timestamp,Email Address,Who should be the chair?,Board,Do you approve the statutes?\n";
 
@@ -30,11 +30,6 @@ fn with_answers(text: &str) -> Workdir {
     let dir = Workdir::new();
     dir.save("answers.csv", text);
     dir
-}
-
-#[track_caller]
-fn assert_says(output: impl AsRef<str>, pattern: &str) {
-    assert!(output.as_ref().contains_like(pattern), "no `{pattern}` in:\n{}", output.as_ref());
 }
 
 fn outcomes_of_answers() -> BTreeSet<Outcome> {

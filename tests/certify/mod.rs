@@ -1,6 +1,7 @@
 //! Tests `saylau certify` from ballot files to a certified result.
 
 mod amend;
+mod annulled_documents;
 mod annulments;
 mod chain;
 mod chambers;
@@ -20,6 +21,7 @@ mod late_order;
 mod law_cases;
 mod layouts;
 mod levels;
+mod list_documents;
 mod majilis_ties;
 mod many_constituencies;
 mod many_lists;
@@ -33,6 +35,7 @@ mod parliaments;
 #[cfg(target_os = "linux")]
 mod prompt;
 mod protocol;
+mod provisional;
 mod questions;
 mod ranked;
 mod recounts;
@@ -55,6 +58,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fs;
 use std::path::Path;
 
+use saylau_testing::Like;
 use serde_json::Value;
 
 use crate::program::{Run, saylau_in};
@@ -154,6 +158,18 @@ impl Workdir {
 fn outcome(votes: &[(&str, u64)], kind: &str, named: &[&str]) -> Outcome {
     let votes = votes.iter().map(|(name, votes)| ((*name).to_owned(), *votes));
     (votes.collect(), kind.to_owned(), named.iter().map(|name| ((*name).to_owned(), 1)).collect())
+}
+
+#[track_caller]
+fn assert_says(output: impl AsRef<str>, pattern: &str) {
+    assert!(output.as_ref().contains_like(pattern), "no `{pattern}` in:\n{}", output.as_ref());
+}
+
+/// Returns the text of the English part of a page, or of a whole protocol, with a space for each run of tags and spaces.
+fn english_text(page: &str) -> String {
+    let part = page.split_once("<article id=\"en\"").map_or(page, |(_, rest)| rest.split("</article>").next().unwrap());
+    let texts = part.split('<').filter_map(|tag| Some(tag.split_once('>')?.1));
+    texts.flat_map(str::split_whitespace).collect::<Vec<_>>().join(" ")
 }
 
 /// Builds a CSV file that repeats each row the given number of times, with a serial number in front.

@@ -58,3 +58,20 @@ step-quarter-of-regions-annulled = The vote is annulled in { $annulled } of { $a
 word-reading-without-annulled = annulled stations count neither in the electorate nor in the turnout
 word-reading-with-annulled-voters = annulled stations count in the electorate only
 word-reading-with-annulled-ballots = annulled stations count in the electorate and in the turnout
+annulment-places = { $area ->
+    [station] { $count ->
+        [one] Station { $places }
+       *[other] Stations { $places }
+    }
+    [region] { $places }
+    [constituency] { $count ->
+        [one] Constituency { $places }
+       *[other] Constituencies { $places }
+    }
+   *[whole] The whole vote
+}
+mark-annulled = annulled
+annulled-not-counted = { $votes } not counted
+observed-annulled-stations = Not compared ({ $all }): { $list }. { $act }
+observed-repeated-stations = Compared with the repeat voting ({ $all }): { $list }. { $act }
+outcome-annulled = The vote is annulled. { $outcome }

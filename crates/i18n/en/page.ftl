@@ -406,7 +406,7 @@ then-short-so-far = is { $votes } { $votes-plural ->
     [one] vote
    *[other] votes
 } short so far.
-stand-counting = Nobody is elected yet.
+stand-counting = There is no winner yet.
 stand-seats-open = { $seats } { $seats-plural ->
     [one] seat is
    *[other] seats are
@@ -494,3 +494,19 @@ minutes-held = The vote was held on { $date }.
 minutes-ballots = Ballots cast: { $ballots }.
 minutes-item = On “{ $title }”: { $votes }.
 headline-other = { $title }: { $outcome }
+certain-seats-at-most = at most { $to } { $to-plural ->
+    [one] seat
+   *[other] seats
+}
+certain-seats-at-least = at least { $from } { $from-plural ->
+    [one] seat
+   *[other] seats
+}
+state-provisional-of = Provisional count, { $counted } of { $stations } { $stations-plural ->
+    [one] station
+   *[other] stations
+}
+then-in-without-seat = passes the threshold and wins no seat.
+regions-reported = { $counted } of { $all }
+found-outstanding = { $found } outstanding
+severity-outstanding = outstanding

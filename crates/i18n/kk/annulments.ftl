@@ -52,3 +52,20 @@ step-quarter-of-regions-annulled = Дауыс беру өңірлердің ке
 word-reading-without-annulled = жарамсыз деп танылған учаскелер сайлаушылар санына да, қатысуға да кірмейді
 word-reading-with-annulled-voters = жарамсыз деп танылған учаскелер тек сайлаушылар санына кіреді
 word-reading-with-annulled-ballots = жарамсыз деп танылған учаскелер сайлаушылар санына да, қатысуға да кіреді
+annulment-places = { $area ->
+    [station] { $count ->
+        [one] { $places } учаскесі
+       *[other] { $places } учаскелері
+    }
+    [region] { $places }
+    [constituency] { $count ->
+        [one] { $places } округі
+       *[other] { $places } округтері
+    }
+   *[whole] Бүкіл дауыс беру
+}
+mark-annulled = жарамсыз деп танылды
+annulled-not-counted = есепке алынбады: { $votes }
+observed-annulled-stations = Салыстырылмады ({ $all }): { $list }. { $act }
+observed-repeated-stations = Қайта дауыс берумен салыстырылды ({ $all }): { $list }. { $act }
+outcome-annulled = Дауыс беру жарамсыз деп танылды. { $outcome }

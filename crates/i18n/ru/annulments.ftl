@@ -61,3 +61,20 @@ step-quarter-of-regions-annulled = Голосование недействите
 word-reading-without-annulled = участки с недействительным голосованием не учитываются ни в числе избирателей, ни в явке
 word-reading-with-annulled-voters = участки с недействительным голосованием учитываются только в числе избирателей
 word-reading-with-annulled-ballots = участки с недействительным голосованием учитываются и в числе избирателей, и в явке
+annulment-places = { $area ->
+    [station] { $count ->
+        [one] Участок { $places }
+       *[other] Участки { $places }
+    }
+    [region] { $places }
+    [constituency] { $count ->
+        [one] Округ { $places }
+       *[other] Округа { $places }
+    }
+   *[whole] Всё голосование
+}
+mark-annulled = недействительно
+annulled-not-counted = не учтено: { $votes }
+observed-annulled-stations = Не сравнивались ({ $all }): { $list }. { $act }
+observed-repeated-stations = Сравнены с повторным голосованием ({ $all }): { $list }. { $act }
+outcome-annulled = Голосование признано недействительным. { $outcome }

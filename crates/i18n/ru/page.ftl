@@ -460,7 +460,7 @@ then-short-so-far = пока не добирает { $votes } { $votes-plural ->
     [one] голоса
    *[other] голосов
 }.
-stand-counting = Пока никто не избран.
+stand-counting = Победителя пока нет.
 stand-seats-open = { $seats } { $seats-plural ->
     [one] мандат пока не распределён
     [few] мандата пока не распределены
@@ -545,3 +545,19 @@ minutes-held = Голосование состоялось { $date }.
 minutes-ballots = Подано бюллетеней: { $ballots }.
 minutes-item = По вопросу «{ $title }»: { $votes }.
 headline-other = { $title }: { $outcome }
+certain-seats-at-most = не более { $to } { $to-plural ->
+    [one] мандата
+   *[other] мандатов
+}
+certain-seats-at-least = не менее { $from } { $from-plural ->
+    [one] мандата
+   *[other] мандатов
+}
+state-provisional-of = Предварительный подсчёт, { $counted } из { $stations } { $stations-plural ->
+    [one] участка
+   *[other] участков
+}
+then-in-without-seat = преодолевает барьер, но не получает мандатов.
+regions-reported = { $counted } из { $all }
+found-outstanding = ожидается: { $found }
+severity-outstanding = ожидается

@@ -409,3 +409,15 @@ pub fn threshold(threshold: Threshold, words: &Words) -> String {
 pub fn arithmetic(comparison: &Comparison, words: &Words) -> String {
     numbers::weighted_comparison(comparison.part, comparison.whole, comparison.bar, words.decimals(), words.language())
 }
+
+/// Returns the name of a constituency without the word for one, for a sentence that has that word itself.
+pub fn without_noun(name: &str) -> String {
+    let is_noun = |word: &&str| ["constituency", "округ", "округі"].contains(&word.to_lowercase().as_str());
+    let is_attribute = |word: &&str| ["electoral", "избирательный", "сайлау"].contains(&word.to_lowercase().as_str());
+    let rest: Vec<&str> = name.split_whitespace().filter(|word| !is_noun(word) && !is_attribute(word)).collect();
+    if rest.is_empty() || !name.split_whitespace().any(|word| is_noun(&word)) {
+        name.to_owned()
+    } else {
+        rest.join(" ")
+    }
+}

@@ -221,6 +221,7 @@ impl ResolvedElection<'_> {
             quorum: settings.quorum,
             options: self.options(),
             purpose,
+            is_provisional: settings.is_provisional,
             passes: Arc::new(saylau_ingest::Files::new(digests)),
         })
     }

@@ -4,6 +4,8 @@ use std::collections::BTreeSet;
 
 use jiff::civil::Date;
 use saylau_i18n::message::msg;
+use saylau_sources::error::Error;
+use saylau_tally::Kind;
 use saylau_tally::count::Account;
 use saylau_tally::election::{
     AnnouncedRegions, BallotOption, Constituency, Contest, ContestKind, DroppedOut, FilledBy, Party, Role, Round,
@@ -18,8 +20,6 @@ use super::format::{
 };
 use super::values::OptionalKey;
 use super::{Constituencies, ContestSettings, ElectionFile, parties, ranked, rule};
-use saylau_sources::error::Error;
-use saylau_tally::Kind;
 
 /// Validates the contests, and returns each with its settings.
 pub(super) fn read(
@@ -80,6 +80,7 @@ fn read_contest(
     };
     let own = format.constituency.iter().flat_map(|constituency| &constituency.option);
     let has_several_seats = matches!(&kind, ContestKind::Custom(CustomRule::Plurality { seats, .. }) if *seats > 1);
+    let awaited = if format.follows.is_none() { &format.awaited[..] } else { &[] };
     let settings = ContestSettings {
         constituencies,
         options_as_found,
@@ -93,6 +94,7 @@ fn read_contest(
         has_votes_each: format.votes_each.is_some(),
         date: runoff_date(file, format, election)?,
         assumed: format.assumed.clone(),
+        awaited: awaited.iter().map(|own| own.id.clone()).collect(),
     };
     let title = file.name_or(format.title.as_ref(), &id)?;
     let round = read_round(file, format)?;

@@ -2,19 +2,20 @@
 //!
 //! Unknown keys are errors, so that a misspelt key is never silently ignored.
 
-use crate::LowerCommission;
-use saylau_tally::law::deputies::PartyList;
 use std::collections::BTreeMap;
 
 use jiff::civil::Date;
+use saylau_sources::column_name::ColumnName;
+use saylau_sources::opening::Encoding;
+use saylau_sources::row_rules::Cells;
 use saylau_tally::commission;
-use saylau_tally::election::Occasion;
-use saylau_tally::{Kind, Method, Rule, Threshold};
-
-use saylau_tally::election::{Level, Role};
+use saylau_tally::election::{Level, Occasion, Role};
+use saylau_tally::law::deputies::PartyList;
 use saylau_tally::outcome::{DecisionKind, QuestionKind};
 use saylau_tally::rules::ranked::{SkippedRanks, Slip, Ties};
 use saylau_tally::rules::{Base, CustomRule, ThresholdIn};
+use saylau_tally::text::{Id, Text};
+use saylau_tally::{Kind, Method, Rule, Threshold};
 use serde::de::IgnoredAny;
 use serde::{Deserialize, Deserializer, Serialize};
 use toml::Spanned;
@@ -23,10 +24,7 @@ use toml::value::Datetime;
 use super::extra::{ControlFigures, LawFormat, ReadingFormat};
 use super::layouts::SourceFormat;
 use super::values::{Name, OneOrMany, date, unspanned};
-use saylau_sources::column_name::ColumnName;
-use saylau_sources::opening::Encoding;
-use saylau_sources::row_rules::Cells;
-use saylau_tally::text::{Id, Text};
+use crate::LowerCommission;
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -260,6 +258,9 @@ pub struct ContestFormat {
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub constituency: Vec<ConstituencyFormat>,
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub awaited: Vec<AwaitedFormat>,
+
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub option: Vec<OptionFormat>,
 }
 
@@ -287,6 +288,7 @@ impl ContestFormat {
             constituencies: None,
             options: None,
             constituency: Vec::new(),
+            awaited: Vec::new(),
             option: Vec::new(),
         }
     }
@@ -361,6 +363,15 @@ impl ConstituencyFormat {
             option: Vec::new(),
         }
     }
+}
+
+/// A constituency that has not reported, and whose ballot paper is not known yet.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct AwaitedFormat {
+    pub id: Id,
+    pub entitled: Option<u64>,
+    pub present: Option<u64>,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]

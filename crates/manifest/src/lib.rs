@@ -163,6 +163,8 @@ pub struct ContestSettings {
     pub date: Option<Date>,
     /// The unconfirmed assumptions about the contest.
     pub assumed: Vec<Assumption>,
+    /// The constituencies that have not reported and have no ballot paper yet.
+    pub awaited: BTreeSet<Id>,
 }
 
 /// Where the constituencies of a contest come from.

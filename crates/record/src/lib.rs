@@ -38,6 +38,7 @@ mod migration;
 pub mod parts;
 pub mod places;
 pub mod previous;
+pub mod progress;
 pub mod proof;
 pub mod reading;
 pub mod record;

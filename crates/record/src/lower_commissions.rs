@@ -14,7 +14,6 @@ use crate::reading::{self, ReadError};
 use crate::record::Record;
 use crate::signing::published_keys::Known;
 use crate::signing::signatures::{SignatureFiles, Signatures, Standing};
-use crate::state::State;
 use crate::tables::option_columns::OptionColumns;
 
 /// A lower-level result that is valid in isolation. [`LowerResult::beside`] checks it against the other results.
@@ -109,10 +108,8 @@ impl LowerResult {
         if record.digests.results_csv != given.results_csv {
             return altered(&difference("results.csv", "SHA-256", &record.digests.results_csv, given.results_csv));
         }
-        let is_final = match State::new(record, None) {
-            State::OtherEdition { .. } => record.election.edition.is_some() && !record.has_open_question(),
-            state => state.is_final(),
-        };
+        let is_under_stated_law = !record.is_what_if() || record.election.edition.is_some();
+        let is_final = is_under_stated_law && !record.lacks_stations() && !record.has_open_question();
         if !is_final {
             return Err(Box::new(reject(Code::BelowNotFinal)));
         }

@@ -131,6 +131,10 @@ pub struct Record {
     /// The findings as the file has them, if migration moved some of them to other members.
     #[serde(skip)]
     pub stored_findings: Option<FindingsRecord>,
+    /// Whether a provisional record stands for a complete count with an open question, as that of `saylau tally` may.
+    /// A stored record never does.
+    #[serde(skip)]
+    pub is_taken_as_complete: bool,
 }
 
 /// Reads the record in the result folder `out`, without verifying the result.

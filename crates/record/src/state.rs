@@ -1,14 +1,13 @@
 //! The status of a result. All outputs derive their wording from it, so that none overstates the result.
 //!
 //! A result is *certified* only if it is final and `must_sign` members of the commission signed it; otherwise it is at
-//! most *counted*. While stations are missing, no candidate is elected, no question adopted and no seat won.
+//! most *counted*. While it is provisional, no candidate is elected, no question adopted and no seat won.
 
-use saylau_tally::election::Contest;
 use saylau_tally::finding::Severity;
-use saylau_tally::text::Id;
 use serde::Serialize;
 
 use crate::certification::is_resolved;
+use crate::progress::Progress;
 use crate::record::Record;
 use crate::signing::published_keys::SignatureCount;
 use crate::signing::signatures::Signatures;
@@ -17,7 +16,7 @@ use crate::signing::signatures::Signatures;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "name", rename_all = "kebab-case")]
 pub enum State {
-    /// Stations are known to be missing.
+    /// The result is provisional: stations are known to be missing, or nothing else is open.
     Counting(Progress),
     /// All stations have reported, but the edition of the law applied was not in force on polling day.
     OtherEdition {
@@ -39,16 +38,6 @@ pub enum State {
     Counted,
 }
 
-/// The progress of a count.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct Progress {
-    /// The number of stations counted.
-    pub counted: u64,
-    /// The total number of stations, if known.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub stations: Option<u64>,
-}
-
 impl State {
     /// Determines the state of a record, taking its signatures into account if given.
     pub fn new(record: &Record, signatures: Option<&Signatures>) -> Self {
@@ -58,15 +47,20 @@ impl State {
     /// Determines the state of a record that `signers` members of its commission have signed.
     pub fn with_signers(record: &Record, signers: usize) -> Self {
         let contests = record.election.contests.iter();
-        let counting = contests.filter_map(|contest| record.progress(&contest.id));
-        if let Some(progress) = counting.max_by_key(|progress| (progress.stations, progress.counted)) {
+        let progress =
+            contests.filter_map(|contest| Some((record.missing(&contest.id).is_some(), record.progress(&contest.id)?)));
+        let largest = progress.max_by_key(|(is_missing, progress)| (*is_missing, progress.stations, progress.counted));
+        if let Some((true, progress)) = largest {
             return Self::Counting(progress);
         }
         if record.is_what_if() {
             return Self::OtherEdition { edition: record.edition.name.clone() };
         }
-        if record.has_open_question() {
+        if record.open_errors() > 0 || !record.results.iter().all(is_resolved) {
             return Self::Open;
+        }
+        if let Some((_, progress)) = largest {
+            return Self::Counting(progress);
         }
         let backing = record.commission.as_ref().map(|commission| SignatureCount::new(commission, signers));
         if let Some(SignatureCount { signed, members, .. }) =
@@ -88,66 +82,5 @@ impl Record {
     pub(crate) fn has_open_question(&self) -> bool {
         let (blocking, accepted) = self.findings.count_severity(Severity::Blocking);
         accepted < blocking || !self.results.iter().all(is_resolved)
-    }
-
-    /// Returns the progress of a contest's count, or `None` if no station is known to be missing.
-    ///
-    /// A record that is not provisional always returns `None`, because the commission has accepted any missing
-    /// protocols.
-    pub fn progress(&self, contest: &Id) -> Option<Progress> {
-        if self.provisional { self.missing(contest) } else { None }
-    }
-
-    /// Like [`progress`](Self::progress), but also reports missing stations if the record is not provisional.
-    pub fn missing(&self, contest: &Id) -> Option<Progress> {
-        let sums = self.contest_sums(contest)?;
-        let expected = self.expected.iter().find(|expected| expected.contest == *contest);
-        let rows = sums.constituencies.values().fold(0_u64, |sum, count| sum.saturating_add(count.stations));
-        let counted = expected.and_then(|expected| expected.reported).unwrap_or(rows);
-        let missing = expected.is_some_and(|expected| {
-            !expected.missing.is_empty()
-                || !expected.regions.is_empty()
-                || expected.stations.is_some_and(|stations| stations > counted)
-        });
-        let (constituencies, annulled) = self.election.contest(contest).map_or((0, 0), |contest| {
-            let annulled = contest.constituencies.iter().filter(|paper| contest.is_annulled_in(&paper.id, sums));
-            (contest.constituencies.len(), if contest.annulments.is_empty() { 0 } else { annulled.count() })
-        });
-        let lacks_rows = sums.constituencies.len() + annulled < constituencies || (counted == 0 && annulled == 0);
-        let stations = expected.and_then(|expected| expected.stations).filter(|stations| *stations > counted);
-        (missing || (self.provisional && lacks_rows)).then_some(Progress { counted, stations })
-    }
-
-    /// Returns the progress of one constituency.
-    ///
-    /// If only the total number of stations is known, every constituency may be incomplete. Under a national threshold,
-    /// each is incomplete until all are complete.
-    pub fn progress_in(&self, contest: &Id, constituency: &Id) -> Option<Progress> {
-        let overall = self.progress(contest)?;
-        let is_single_count = |contest: &Contest| contest.constituencies.len() == 1 || contest.has_national_threshold();
-        if self.election.contest(contest).is_some_and(is_single_count) {
-            return Some(overall);
-        }
-        let counted = self.count_of(contest, constituency).map_or(0, |count| count.stations);
-        let unreported =
-            (counted == 0 && !self.is_annulled(contest, constituency)).then_some(Progress { counted, stations: None });
-        let expected = self.expected.iter().find(|expected| expected.contest == *contest);
-        let Some(expected) = expected else { return unreported };
-        // Missing stations are sorted by constituency, with `None` first.
-        let boundary = |inclusive: bool| {
-            expected.missing.partition_point(|missing| match missing.constituency.as_ref() {
-                Some(other) => other < constituency || (inclusive && other == constituency),
-                None => true,
-            })
-        };
-        let (missing_here, listed) = ((boundary(true) - boundary(false)) as u64, expected.missing.len() as u64);
-        let all_listed = expected.missing.first().is_none_or(|missing| missing.constituency.is_some())
-            && expected.regions.is_empty()
-            && expected.stations.is_none_or(|stations| stations <= overall.counted.saturating_add(listed));
-        match (all_listed, missing_here) {
-            (true, 0) => unreported,
-            (true, _) => Some(Progress { counted, stations: Some(counted.saturating_add(missing_here)) }),
-            (false, _) => Some(Progress { counted, stations: None }),
-        }
     }
 }

@@ -219,6 +219,7 @@ impl Documents {
             },
             original_sha256: None,
             stored_findings: None,
+            is_taken_as_complete: false,
         };
         record.earlier = certification.earlier.map(|earlier| replaced::publish(earlier, &record, &counts));
         Self::with_stations(
@@ -309,6 +310,14 @@ impl Documents {
     /// Returns an error if the record cannot be serialised or the page cannot be rendered.
     pub fn standalone_page(&self) -> Result<Vec<u8>, Error> {
         html::render_report(&self.record, self.stations.clone(), &[], true)
+    }
+
+    /// Makes the record and the [standalone page](Self::standalone_page) state the outcomes of a count that is
+    /// provisional only because a question is open.
+    #[must_use]
+    pub fn taken_as_complete(mut self) -> Self {
+        self.record.is_taken_as_complete = !self.record.lacks_stations();
+        self
     }
 
     /// Returns the SHA-256 digest of `record.json`, which identifies the whole result.

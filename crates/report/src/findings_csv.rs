@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 
+use saylau_i18n::wording::without_noun;
 use saylau_i18n::{Values, Words, tr};
 use saylau_record::error::Error;
 use saylau_record::record::{ALWAYS_LISTED, FindingCount, FindingsRecord, LISTED, ListedFinding, was_note};
@@ -159,6 +160,9 @@ pub(crate) fn message(finding: &Finding, election: Option<&Election>, words: &Wo
     if let Some(account) = text("line").and_then(Account::from_name) {
         values = values.text("line", words.account(account));
     }
+    if let Some(name) = text("constituency") {
+        values = values.text("constituency", without_noun(name));
+    }
     // Text from election.toml is stored under one key per language.
     if let Some(translation) = text(words.language().code()) {
         values = values.text("text", translation);
@@ -169,7 +173,7 @@ pub(crate) fn message(finding: &Finding, election: Option<&Election>, words: &Wo
     let mut message = words.say(&format!("finding-{}", finding.code), &values);
     if ABOUT_A_PLACE.iter().any(|code| finding.code == *code) {
         for part in ["place", "region", "constituency"] {
-            if let Some(name) = text(part) {
+            if let Some(name) = text(part).map(without_noun) {
                 message =
                     words.say(&format!("within-{part}"), &Values::default().text("name", name).text("said", message));
             }

@@ -77,7 +77,7 @@ pub use self::{
     },
     documents::write,
     export::{export_at, rctab_summaries},
-    html::audit_slips,
+    html::{audit_slips, composition_page},
     observed::Observation,
     outcome_csv::outcome_csv,
     shell::shell_word,

@@ -7,6 +7,7 @@ use std::collections::BTreeSet;
 
 use saylau_record::error::Error;
 use saylau_record::record::Record;
+use saylau_record::release::former_release;
 use saylau_record::tables::cell::escape;
 use saylau_tally::election::{BallotOption, Constituency, Contest, Election, Party, Role, Round};
 use saylau_tally::finding::Severity;
@@ -91,11 +92,17 @@ pub(crate) fn rows_by_paper(record: &Record) -> impl Iterator<Item = (&Contest, 
     let (contests, (blocking, accepted)) =
         (&record.election.contests, record.findings.count_severity(Severity::Blocking));
     // Missing stations are blocking findings too, but they affect only their own constituencies.
-    let is_in_doubt = accepted < blocking && contests.iter().all(|contest| record.progress(&contest.id).is_none());
+    let is_in_doubt = accepted < blocking && !record.lacks_stations();
+    // The table of an earlier release has outcomes wherever no station was known to be missing.
+    let is_former = former_release(&record.program).is_some();
     contests.iter().zip(&record.results).zip(&record.sums).flat_map(move |((contest, result), sums)| {
         contest.constituencies.iter().zip(&result.determinations).map(move |(paper, determination)| {
-            let counting = record.progress_in(&contest.id, &paper.id).map(|_| "counting");
-            let pending = counting.or(is_in_doubt.then_some("undecided"));
+            let is_counting = if is_former {
+                record.may_lack_stations(contest, &paper.id)
+            } else {
+                record.progress_in(&contest.id, &paper.id).is_some()
+            };
+            let pending = if is_counting { Some("counting") } else { is_in_doubt.then_some("undecided") };
             let has_rounds = !determination.rounds.is_empty() && determination.outcome != Outcome::NotValid;
             let mut rows = if has_rounds && pending.is_none() {
                 ranked_rows(contest, paper, determination)

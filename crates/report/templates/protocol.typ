@@ -69,13 +69,13 @@
   ..for row in one.rows { one.columns.zip(row).map(pair => cell(..pair)) },
 )
 
-#let seal(one) = block(breakable: false, grid(
-  columns: (auto, 1fr),
+// The seal stands beside the first signatures, so that it is never alone on a sheet.
+#let sealed(one) = grid(
+  columns: (1fr, auto),
   column-gutter: 6mm,
-  align: horizon,
-  rect(width: 40mm, height: 30mm, stroke: (paint: faint, thickness: 0.4pt, dash: "dashed"), align(center, one.text)),
-  for note in one.notes { par(small(note)) },
-))
+  rows(one),
+  pad(top: 22pt, rect(width: 40mm, height: 30mm, stroke: (paint: faint, thickness: 0.4pt, dash: "dashed"), align(center + horizon, one.seal))),
+)
 
 #let blank = box(width: 1fr, baseline: 2pt, stroke: (bottom: 0.6pt), height: 1.4em)
 
@@ -86,8 +86,9 @@
   strong: one => block(above: 1.1em, text(1.1em, strong(one.text))),
   note: one => par(small(one.text)),
   blanks: one => par(for label in one.labels [#label #blank ]),
-  table: rows,
-  seal: seal,
+  table: one => if one.seal == none { rows(one) } else {
+    context block(breakable: measure(sealed(one), width: room.width).height > room.height, sealed(one))
+  },
 )
 
 #let sections(all) = {

@@ -72,7 +72,8 @@
       const tookPart = row => account('issued')(row) ?? account('in_boxes')(row);
       const leader = row => Math.max(...votes.map(column => column[row]));
       const shown = contest.shown ? row => votes[contest.shown[0]][row] : leader;
-      return { ...contest, ids, region: columns[0], constituency: columns[1], counted: columns[2], account, votes, paper, base, tookPart, shown, named: contest.shown?.[0], bar: contest.shown?.[1] };
+      const annulled = new Map(contest.annulled.map(([row, act, hasFigures]) => [row, { act: contest.annulments[act], hasFigures }]));
+      return { ...contest, annulled, ids, region: columns[0], constituency: columns[1], counted: columns[2], account, votes, paper, base, tookPart, shown, named: contest.shown?.[0], bar: contest.shown?.[1] };
     });
   };
   let opening;
@@ -86,10 +87,13 @@
       .map(([key, figure]) => line(say('account-' + (key === 'invalid' && contest.abstentions === 'among-invalid' ? 'invalid-or-abstained' : key)), weight(figure), ''));
     const [issued, listed] = [contest.tookPart(row), contest.account('on_list')(row)];
     if (issued !== null && listed) lines.push(line(say('accounts-turnout'), percent(issued, listed), ''));
-    if (!contest.counted[row]) return make('div', {}, make('p', {}, say('stations-without-protocol')), make('table', {}, make('caption', {}, contest.ids[row]), make('tbody', {}, ...lines)));
+    const annulled = contest.annulled.get(row), act = annulled ? make('p', { class: 'flag' }, name(annulled.act)) : null;
+    if (!contest.counted[row] && !annulled?.hasFigures) return make('div', {}, act ?? make('p', {}, say('stations-without-protocol')), make('table', {}, make('caption', {}, contest.ids[row]), make('tbody', {}, ...lines)));
     const votes = contest.paper(row).options.map((option, place) => line(name(option), weight(contest.votes[place][row]), percent(contest.votes[place][row], contest.base(row), contest.bar), true));
     const merged = contest.merged.find(([id]) => id === contest.ids[row]);
-    return make('div', {}, make('table', {}, make('caption', {}, contest.ids[row]), make('tbody', {}, ...lines, ...votes)),
+    const table = make('table', {}, make('caption', {}, contest.ids[row]), make('tbody', {}, ...lines, ...votes));
+    if (!contest.counted[row]) return make('div', {}, act, make('p', { class: 'note' }, say('section-annulled')), table);
+    return make('div', {}, act, table,
       merged ? make('p', { class: 'note' }, `${say('stations-merged')} ${merged[1].join(', ')}`) : null,
       make('p', { class: 'note' }, `${say('stations-prove')} `, make('code', {}, `saylau prove RESULT ${contest.ids[row]}`)));
   };
@@ -107,7 +111,7 @@
     const region = names.regions[contest.region[row] - 1];
     const listed = contest.account('on_list')(row);
     const where = [region && name(region[1]), contest.constituencies.length > 1 && contest.paper(row) && name(contest.paper(row).name), listed !== null && say('stations-voters', { voters: weight(listed) })];
-    const share = contest.counted[row] ? [make('small', {}, whose(contest, row)), ` ${percent(contest.shown(row), contest.base(row), contest.bar)}`] : [say('stations-missing')];
+    const share = contest.counted[row] ? [make('small', {}, whose(contest, row)), ` ${percent(contest.shown(row), contest.base(row), contest.bar)}`] : [contest.annulled.has(row) ? say('mark-annulled') : say('stations-missing')];
     const element = make('details', { class: 'it' }, make('summary', {}, make('span', { class: 'q' }, contest.ids[row]), make('span', { class: 'a' }, ...share), make('span', { class: 'sub' }, [...new Set(where.filter(Boolean))].join(' · '))));
     element.addEventListener('toggle', () => { if (element.childElementCount === 1) element.append(make('div', {}, ...protocols(contest, row, contests))); });
     return element;

@@ -1,7 +1,8 @@
 //! Tests the status, the margins and the certainty of partial counts.
 
+use saylau_record::progress::Progress;
 use saylau_record::signing::signatures::{Signatures, Standing};
-use saylau_record::state::{Progress, State};
+use saylau_record::state::State;
 use saylau_report::{Documents, render_text};
 use saylau_tally::election::ContestKind;
 use saylau_tally::expected::{Expected, MissingStation, StatedBy};

@@ -30,6 +30,20 @@ pub struct Expected {
     pub regions: Vec<Id>,
 }
 
+impl Expected {
+    /// Returns the named stations that are missing in a constituency, or `None` if a missing station or region has no
+    /// known constituency.
+    pub fn missing_in(&self, constituency: &Id) -> Option<&[MissingStation]> {
+        // Stations without a constituency sort first.
+        if !self.regions.is_empty() || self.missing.first().is_some_and(|station| station.constituency.is_none()) {
+            return None;
+        }
+        let start = self.missing.partition_point(|station| station.constituency.as_ref() < Some(constituency));
+        let end = self.missing.partition_point(|station| station.constituency.as_ref() <= Some(constituency));
+        self.missing.get(start..end)
+    }
+}
+
 /// The source of the expected number of stations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]

@@ -11,11 +11,13 @@ use saylau_parliament::composition::{
     Affiliations, Composition, Region, appealed, majilis, registration_suspended, senate_of_elections,
 };
 use saylau_parliament::files::read_affiliations;
+use saylau_report::composition_page;
 use saylau_tally::election::ContestKind;
 use saylau_tally::outcome::{Determination, Step};
 use saylau_tally::text::{Id, Language, visible};
 use serde_json::{Value, json};
 
+use super::outcome::write_page;
 use crate::arguments::LangArg;
 use crate::exit::{Exit, Failure};
 use crate::options::WithOptions;
@@ -26,6 +28,7 @@ const EXAMPLE: &str = "\
 Examples:
   saylau example
   saylau composition majilis-2004  # exits with 3
+  saylau composition majilis-2004 --page majilis.html  # exits with 3
   saylau composition majilis-2004 --law 1998 --json  # exits with 3
 
 The election determines the chamber. Open seats are listed, and the exit code is 3 if there are any. A result certified with --completes fills the seats of the one that it names.";
@@ -52,6 +55,9 @@ pub(crate) struct Arguments {
     /// all
     #[arg(long, value_name = "CONSTITUENCY", num_args = 0..)]
     appealed: Option<Vec<Id>>,
+    /// Also write the Chamber and its deputies as an HTML page in three languages
+    #[arg(long, value_name = "FILE")]
+    page: Option<PathBuf>,
     /// Print JSON instead of text: the seats per party, the open seats and the deputies
     #[arg(long)]
     json: bool,
@@ -68,6 +74,14 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let (chamber, mut composition) = compose(arguments, &seats)?;
     composition.flags.extend(suspended);
     let (deputies, language) = (seats.deputies(), arguments.lang.into());
+    if let Some(page) = &arguments.page {
+        let rows = |language| deputy_rows(&deputies, language);
+        write_page(
+            &composition_page(chamber, &composition, &seats.parties, rows)?,
+            page,
+            arguments.parties.as_slice(),
+        )?;
+    }
     print_json_or(arguments.json, &to_json(&composition, &deputies, language), || {
         render_composition(chamber, &composition, &seats.parties, language) + &render_deputies(&deputies, language)
     })?;
@@ -150,8 +164,9 @@ fn regions(seats: &Seats, colleges: &[&Race], sitting: u64) -> Vec<Region> {
     ids.into_iter().filter(|id| seen.insert(*id)).map(|id| Region { id: id.clone(), sitting }).collect()
 }
 
-/// Lists the deputies, with the date of their election if there are several. The unnamed seats of a list share a line.
-fn render_deputies(deputies: &[Deputy], language: Language) -> String {
+/// Returns the constituency, name and party of each deputy, and the date of the election if there are several. The
+/// unnamed seats of a list share a row.
+fn deputy_rows(deputies: &[Deputy], language: Language) -> Vec<[String; 4]> {
     let has_several_dates = deputies.iter().any(|deputy| deputy.date() != deputies[0].date());
     let groups = deputies.chunk_by(|left, right| left.name(language).is_none() && left == right);
     let row = |group: &[Deputy]| {
@@ -166,7 +181,11 @@ fn render_deputies(deputies: &[Deputy], language: Language) -> String {
         ]
         .map(|cell| visible(cell).into_owned())
     };
-    let rows: Vec<[String; 4]> = groups.map(row).collect();
+    groups.map(row).collect()
+}
+
+fn render_deputies(deputies: &[Deputy], language: Language) -> String {
+    let rows = deputy_rows(deputies, language);
     let widths = [0, 1, 2].map(|column| rows.iter().map(|row| row[column].chars().count()).max().unwrap_or(0));
     let line = |[place, name, party, date]: &[String; 4]| {
         let [first, second, third] = widths;

@@ -82,7 +82,8 @@ impl OutcomeArgs {
         let edition = self.election_args.law.as_deref().map(find_edition).transpose()?;
         let decided = Decided::from_loaded(Path::new(""), loaded, edition)?;
         let provisional = !decided.certification(false)?.can_be_certified();
-        let documents = Documents::of(&decided.certification(provisional)?.with_merging(self.secrecy.merges_small()))?;
+        let documents = Documents::of(&decided.certification(provisional)?.with_merging(self.secrecy.merges_small()))?
+            .taken_as_complete();
         if let Some(page) = &self.page {
             write_page(&documents.standalone_page()?, page, files)?;
         }
@@ -100,7 +101,7 @@ impl OutcomeArgs {
 }
 
 /// Writes the page atomically. Returns an error if `page` is one of the input `files`.
-fn write_page(bytes: &[u8], page: &Path, files: &[PathBuf]) -> Result<(), Failure> {
+pub(super) fn write_page(bytes: &[u8], page: &Path, files: &[PathBuf]) -> Result<(), Failure> {
     let canonical = fs::canonicalize(page).ok();
     if canonical.is_some() && files.iter().any(|file| fs::canonicalize(file).ok() == canonical) {
         return Err(msg!("page-overwrites-input", path = page.display()).into());

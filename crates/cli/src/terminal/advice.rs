@@ -40,10 +40,11 @@ pub(crate) fn runoff_command(record: &Record, args: &[OsString]) -> Option<Strin
         .then(|| format!("saylau {} --second-round FILE --second-date DAY", shell_join(args)))
 }
 
-/// Returns the command that adds late files to the election in `folder`, if it is known to lack some. `options` are
+/// Returns the command that adds late files to the election in `folder`, if its count goes on. `options` are
 /// appended to it.
 pub(crate) fn late_files_command(record: &Record, folder: &Path, options: &[OsString]) -> Option<String> {
-    let incomplete = record.election.contests.iter().find(|contest| record.progress(&contest.id).is_some())?;
+    let awaiting = || record.election.contests.iter().filter(|contest| record.progress(&contest.id).is_some());
+    let incomplete = awaiting().find(|contest| record.missing(&contest.id).is_some()).or_else(|| awaiting().next())?;
     let files = match incomplete.round {
         _ if incomplete.awaited_stations().next().is_some() => "--repeat-voting FILE --repeat-date DAY",
         Round::First => "FILE",

@@ -227,6 +227,7 @@ fn parse_constituency(scope: &Scope, contest: usize, column: usize, row: &Row) -
         Some((id, _)) => Ok(Some(id)),
         // The register still lists constituencies decided in the first round, which the second round lacks.
         None if scope.settings.contests[contest].second_round => Ok(None),
+        None if let Some(id) = scope.settings.contests[contest].awaited.get(name) => Ok(Some(id.clone())),
         None => {
             let contest = scope.contest_id(contest);
             Err(InvalidRow::at(column, msg!("constituency-not-in-contest", name, contest)))

@@ -1,6 +1,7 @@
 //! Records the number of eligible voters, which a quorum requires but ballots do not provide, and the number of
 //! electors present.
 
+mod outstanding;
 mod table;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -14,6 +15,7 @@ use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::text::Id;
 
+use self::outstanding::Awaited;
 use self::table::{VoterCounts, VoterTable};
 use super::Editor;
 use super::format::key;
@@ -31,6 +33,7 @@ type VotersByContest = Vec<BTreeMap<Id, VoterCounts>>;
 impl Editor<'_> {
     /// Applies `--voters` and `--present`.
     pub(super) fn apply_voters(&mut self) -> Result<(), ImportError> {
+        self.settle_awaited()?;
         let details = &self.request.details;
         if let Some(given) = &details.voters {
             match given {
@@ -71,12 +74,15 @@ impl Editor<'_> {
     /// Computes the voters of each constituency from a table. A table of stations that spells them as the count does
     /// becomes the election's register instead, and the result is empty.
     fn voters_from_table(&mut self, source: SideTable) -> Result<VotersByContest, ImportError> {
-        let (contests, counts) = (self.contests()?, self.loaded()?.counts.clone());
-        let stations = || counts.iter().flat_map(|count| &count.stations);
-        let names = stations()
-            .flat_map(|station| [Some(&station.station), Some(&station.constituency), station.region.as_ref()]);
+        let contests = self.contests()?;
+        let stations = self.loaded.counts.iter().flat_map(|count| &count.stations);
+        let names =
+            stations.flat_map(|station| [Some(&station.station), Some(&station.constituency), station.region.as_ref()]);
         let is_senate = contests.iter().all(|contest| contest.kind == ContestKind::Senate);
         let table = VoterTable::new(source, &names.flatten().map(Id::as_str).collect(), is_senate)?;
+        self.name_stations_like(&table);
+        let counts = self.loaded()?.counts.clone();
+        let stations = || counts.iter().flat_map(|count| &count.stations);
         self.check_invalid(&table, &contests, &counts)?;
         let by_station = table.station_columns(&stations().collect::<Vec<_>>());
         let in_constituencies =
@@ -87,9 +93,12 @@ impl Editor<'_> {
         let region = table.column_of(&regions, Role::Region);
         let places = [by_station.as_deref().unwrap_or_default(), area.as_slice(), region.as_slice()].concat();
         table.check_unused(&places, self.request)?;
+        let awaited =
+            if self.request.is_provisional { Awaited::find(&table, area, &contests) } else { Awaited::default() };
         if let Some(columns) = &by_station
-            && table.is_register(columns, stations(), &contests, area)
+            && table.is_register(columns, stations(), &contests, (area, &awaited))
         {
+            self.write_awaited(&awaited, &contests, false)?;
             // Use the table's regions only if the files have none, or if the table has all of theirs and more.
             let adds_regions = |index: &usize| {
                 let listed: BTreeSet<&str> = table.rows().map(|row| row[*index].as_str()).collect();
@@ -100,6 +109,7 @@ impl Editor<'_> {
             return Ok(Vec::new());
         }
         table.check_unique_places()?;
+        self.write_awaited(&awaited, &contests, true)?;
         let mut entitled = VotersByContest::new();
         for (contest, count) in contests.iter().zip(&counts) {
             let is_whole = contest.constituencies.len() == 1;
@@ -109,15 +119,21 @@ impl Editor<'_> {
             let area = if is_nationwide(contest) { None } else { area };
             entitled.push(
                 match (by_station.as_ref().filter(has_stations), area, if has_regions { region } else { None }) {
-                    (Some(columns), ..) => voters_by_constituency(&table, columns, contest, count, |station| {
-                        table::name_suffix(station, columns.len())
-                    })?,
-                    (_, Some(index), _) => voters_by_constituency(&table, &[index], contest, count, |station| {
-                        station.constituency.as_str()
-                    })?,
-                    (.., Some(index)) => voters_by_constituency(&table, &[index], contest, count, |station| {
-                        station.region.as_ref().map_or("", Id::as_str)
-                    })?,
+                    (Some(columns), ..) => {
+                        voters_by_constituency(&table, (columns, &awaited), contest, count, |station| {
+                            table::name_suffix(station, columns.len())
+                        })?
+                    }
+                    (_, Some(index), _) => {
+                        voters_by_constituency(&table, (&[index], &awaited), contest, count, |station| {
+                            station.constituency.as_str()
+                        })?
+                    }
+                    (.., Some(index)) => {
+                        voters_by_constituency(&table, (&[index], &awaited), contest, count, |station| {
+                            station.region.as_ref().map_or("", Id::as_str)
+                        })?
+                    }
                     _ if is_whole && table.applies_to_whole(contest, count, contests.len()) => {
                         BTreeMap::from([(contest.constituencies[0].id.clone(), table.sum())])
                     }
@@ -247,10 +263,10 @@ impl Editor<'_> {
 }
 
 /// Sums the voters of each constituency by matching the table's `columns` against the `place` of each station. Returns
-/// an error unless the table and the count have the same places.
+/// an error unless the table and the count have the same places, apart from those in `awaited` constituencies.
 fn voters_by_constituency<'c>(
     table: &VoterTable,
-    columns: &[usize],
+    (columns, awaited): (&[usize], &Awaited),
     contest: &Contest,
     count: &'c ContestCount,
     place: impl Fn(&'c StationCount) -> &'c str,
@@ -277,6 +293,9 @@ fn voters_by_constituency<'c>(
                 .map(|voters| (*name, *cast, voters)),
         );
         entitled.entry((*constituency).clone()).and_modify(|sum| *sum = sum.plus(row)).or_insert(row);
+    }
+    for row in table.rows().filter(|row| awaited.covers(row)) {
+        voters.remove(&area_key(&table::place_name(row, columns)));
     }
     // A runoff may be held in only some of the constituencies.
     let may_be_partial = is_second_round(contest) && !is_nationwide(contest);

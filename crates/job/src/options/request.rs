@@ -41,6 +41,8 @@ pub(crate) struct Request<'a> {
     pub quorum: Option<Threshold>,
     pub options: Options<'a>,
     pub purpose: Purpose,
+    /// Whether the count goes on, so that the table of voters may have places without figures.
+    pub is_provisional: bool,
     pub passes: Arc<saylau_ingest::Files>,
 }
 

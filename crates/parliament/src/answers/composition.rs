@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use crate::composition::Composition;
+use saylau_i18n::{Values, Words, key, tr};
 use saylau_tally::text::{Id, Language, Text};
 
 use crate::answers::{put, put_flags, put_steps};
-use saylau_i18n::{Values, Words, key, tr};
+use crate::composition::Composition;
 
 /// A Chamber of Parliament.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,21 +27,12 @@ pub fn render_composition(
 ) -> String {
     let words = Words::new(language);
     let mut text = String::new();
-    let key = match chamber {
-        Chamber::Majilis => key!("composition-majilis"),
-        Chamber::Senate => key!("composition-senate"),
-    };
-    let values =
-        Values::default().number("filled", composition.filled(), &words).number("total", composition.total, &words);
-    put(&mut text, &words.say(key, &values));
+    put(&mut text, &composition_headline(chamber, composition, &words));
     put_steps(&mut text, &composition.steps, &words);
     if !composition.parties.is_empty() {
         put(&mut text, &format!("\n{}", tr!(words, "composition-parties")));
-        for (party, seats) in by_seats(composition) {
-            let name = match party {
-                Some(party) => names.get(party).map_or_else(|| party.to_string(), |name| name.get(language).to_owned()),
-                None => tr!(words, "composition-no-party"),
-            };
+        for (name, seats) in seats_by_party(composition, names, language) {
+            let name = name.unwrap_or_else(|| tr!(words, "composition-no-party"));
             put(&mut text, &format!("  {seats:>3}  {name}"));
         }
     }
@@ -52,9 +43,27 @@ pub fn render_composition(
     text
 }
 
-/// Sorts the parties by size, with independents last.
-fn by_seats(composition: &Composition) -> Vec<(Option<&Id>, u64)> {
-    let mut parties: Vec<_> = composition.parties.iter().map(|(party, seats)| (party.as_ref(), *seats)).collect();
+/// Says how many of the Chamber's seats are filled.
+pub fn composition_headline(chamber: Chamber, composition: &Composition, words: &Words) -> String {
+    let key = match chamber {
+        Chamber::Majilis => key!("composition-majilis"),
+        Chamber::Senate => key!("composition-senate"),
+    };
+    words.say(
+        key,
+        &Values::default().number("filled", composition.filled(), words).number("total", composition.total, words),
+    )
+}
+
+/// Returns the name and the seats of each party, largest first. The deputies without a party come last and have no name.
+pub fn seats_by_party(
+    composition: &Composition,
+    names: &BTreeMap<Id, Text>,
+    language: Language,
+) -> Vec<(Option<String>, u64)> {
+    let name = |party: &Id| names.get(party).map_or(party.as_str(), |name| name.get(language)).to_owned();
+    let mut parties: Vec<_> =
+        composition.parties.iter().map(|(party, seats)| (party.as_ref().map(name), *seats)).collect();
     parties.sort_by_key(|(party, seats)| (party.is_none(), u64::MAX - seats));
     parties
 }

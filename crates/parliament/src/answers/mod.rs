@@ -17,7 +17,7 @@ use saylau_tally::outcome::Step;
 pub use self::absences::render_absences;
 pub use self::calendar::render_calendar;
 pub use self::chambers::{FactsIn, render_case, render_open_vote, render_vote};
-pub use self::composition::{Chamber, render_composition};
+pub use self::composition::{Chamber, composition_headline, render_composition, seats_by_party};
 pub use self::ics::calendar_ics;
 pub use self::law::{LawView, edition_differences, render_edition, render_editions_apart, render_law};
 pub use self::succession::render_succession;

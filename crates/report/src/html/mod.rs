@@ -5,6 +5,7 @@
 //! collapsible sections work with CSS alone; only the station list needs a script. The content security policy lists
 //! the digests of the scripts, so nothing else can run.
 
+mod composition;
 mod packed;
 mod pieces;
 mod proof;
@@ -20,14 +21,15 @@ use askama::Template;
 use saylau_i18n::{Words, key, numbers, tr};
 use saylau_record::digest;
 use saylau_record::error::Error;
+use saylau_record::progress::Progress;
 use saylau_record::record::Record;
-use saylau_record::state::{Progress, State};
+use saylau_record::state::State;
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::text::{Id, Language, is_control};
 
 use crate::format::render_error;
-use crate::view::annulments::AnnulledFigures;
+use crate::view::annulments::{self, AnnulledFigures};
 use crate::view::chamber::Chamber;
 use crate::view::closeness::{self, Certain, MarginView};
 use crate::view::commission::{CommissionView, signs_by_hand};
@@ -48,6 +50,7 @@ use crate::view::previous::PreviousView;
 use crate::view::status::{self, banner, reasons};
 use crate::view::{law, lookup, rounds, titles};
 
+pub use composition::composition_page;
 pub(crate) use proof::{heading as proof_heading, render as render_proof};
 pub use slips::audit_slips;
 pub(crate) use stations::{Stations, stations};
@@ -121,6 +124,8 @@ struct Part<'a> {
     commission: Option<CommissionView>,
     /// The corrections, if any.
     corrections: Option<CorrectionsView>,
+    /// What follows from the annulments.
+    annulment_details: Vec<String>,
     annulled: Vec<AnnulledFigures>,
     accepted_by_lower: Vec<AcceptedRow>,
     inputs: InputsView,
@@ -346,7 +351,7 @@ fn render_part(
     let state = State::with_signers(record, signed.len());
     let waiting = if record.certainty.len() == 1 { record.certainty.first() } else { None };
     let progress = match state {
-        State::Counting(Progress { counted, stations: Some(all) }) => {
+        State::Counting(Progress { counted, stations: Some(all) }) if counted < all => {
             let voters = waiting.map(|entry| tr!(words, "certain-voters", voters = entry.voters));
             Some((numbers::permille(counted, all), voters.unwrap_or_default()))
         }
@@ -354,7 +359,7 @@ fn render_part(
     };
     let (state, state_class) = match state {
         State::Certified { .. } => (status::label(record, &state, words), "ok"),
-        state if record.provisional || !state.is_final() => (status::label(record, &state, words), "now"),
+        state if !state.is_final() => (status::label(record, &state, words), "now"),
         _ if record.commission.as_ref().is_some_and(signs_by_hand) => (tr!(words, "state-counted-by-hand"), "final"),
         _ if record.commission.is_some() => (tr!(words, "state-counted-with-commission"), "final"),
         state => (status::label(record, &state, words), "final"),
@@ -400,6 +405,7 @@ fn render_part(
         reasons: reasons(record, words),
         commission: record.commission.as_ref().map(|commission| CommissionView::new(commission, signed, words)),
         corrections: CorrectionsView::new(record, words),
+        annulment_details: annulments::details(record, words),
         annulled: AnnulledFigures::all(record, words),
         accepted_by_lower: lower_commissions::accepted_rows(record, words),
         inputs,

@@ -1,6 +1,7 @@
 //! Renders a proof as a page whose figures can be compared with the paper protocol.
 
 use askama::Template;
+use saylau_i18n::wording::without_noun;
 use saylau_i18n::{Words, key, tr};
 use saylau_record::error::Error;
 use saylau_record::proof::{Proof, Subject};
@@ -97,7 +98,7 @@ pub(crate) fn heading(subject: &Subject, words: &Words) -> String {
         Subject::Region { region: Some(region), .. } => tr!(words, "proof-region", region = region.to_string()),
         Subject::Region { region: None, .. } => tr!(words, "proof-no-region"),
         Subject::Constituency { constituency, .. } => {
-            tr!(words, "proof-constituency", constituency = constituency.to_string())
+            tr!(words, "proof-constituency", constituency = without_noun(constituency.as_str()))
         }
     }
 }

@@ -3,7 +3,7 @@
 //! Labels are stored once, as JSON, and figures as compressed columns (see `packed.rs`). A browser decodes ten thousand
 //! stations in tens of milliseconds, and only when the reader scrolls near them.
 
-use std::borrow::Borrow;
+use std::borrow::{Borrow, Cow};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -11,6 +11,7 @@ use saylau_i18n::{Values, Words, key};
 use saylau_record::error::Error;
 use saylau_record::record::Record;
 use saylau_record::signing::base64;
+use saylau_tally::annulment::AnnulledStation;
 use saylau_tally::count::{Account, ContestCount};
 use saylau_tally::election::{Constituency, Contest};
 use saylau_tally::expected::MissingStation;
@@ -25,10 +26,12 @@ use crate::view::commission_decisions::OmittedStations;
 use crate::view::near_threshold::NearThreshold;
 use crate::view::regions::ShareBase;
 use crate::view::titles::{self, in_all_languages};
-use crate::view::{lookup, rounds, standing};
+use crate::view::{annulments, lookup, rounds, standing};
 
 /// The message keys that the script uses. Their messages may contain `{name}` placeholders.
-const MESSAGE_KEYS: [&str; 19] = [
+const MESSAGE_KEYS: [&str; 21] = [
+    key!("section-annulled"),
+    key!("mark-annulled"),
     key!("column-region"),
     key!("histogram-leader"),
     key!("histogram-share"),
@@ -83,6 +86,10 @@ struct ContestNames {
     columns: Vec<Predictor>,
     /// The merged rows, each with its stations.
     merged: Vec<(String, Vec<String>)>,
+    /// The description of each annulment.
+    annulments: Vec<Name>,
+    /// Each annulled row with the index of its annulment, and whether the row has the annulled figures.
+    annulled: Vec<(usize, usize, bool)>,
     /// The option whose share is shown for each station, and the threshold in per cent if the option is near it. If
     /// `None`, the script shows the option with the most votes.
     shown: Option<(usize, Option<u64>)>,
@@ -117,11 +124,11 @@ struct StationRow<'a> {
     station: &'a Id,
     region: i64,
     constituency: i64,
-    /// Whether the station has a protocol. Without one, only the number of registered voters may be known.
+    /// Whether the station is counted. A missing one has at most its number of registered voters.
     counted: bool,
     /// The value of each account plus one, or 0 if it was not reported.
     accounts: Vec<i64>,
-    votes: &'a [u64],
+    votes: Cow<'a, [u64]>,
 }
 
 /// Packs the stations for a page. `counts` are the rows of `results.csv`.
@@ -194,11 +201,19 @@ fn pack_contest(
         missing
             .extend(omitted.iter().filter(|entry| entry.constituency.is_some() && !present.contains(&entry.station)));
     }
+    // The last annulment that lists a station is the one in force.
+    let annulled = contest.annulments.iter().enumerate().flat_map(|(index, annulment)| {
+        annulment.stations.iter().map(move |station| (&station.station, (index, station)))
+    });
+    let annulled: BTreeMap<&Id, (usize, &AnnulledStation)> = annulled.collect();
+    missing.retain(|entry| !annulled.contains_key(&entry.station));
+    let uncounted: Vec<&AnnulledStation> =
+        annulled.values().map(|(_, station)| *station).filter(|station| !station.repeated).collect();
     let mut reported: BTreeSet<Account> =
         count.stations.iter().flat_map(|station| station.count.accounts.keys().copied()).collect();
     reported.extend(missing.iter().any(|station| station.on_list.is_some()).then_some(Account::OnList));
     let accounts: Vec<Account> = Account::ALL.into_iter().filter(|account| reported.contains(account)).collect();
-    let rows = rows(contest, count, &missing, &accounts, regions);
+    let rows = rows(contest, count, (&missing, &uncounted), &accounts, regions);
     packed::write_names(rows.iter().map(|row| row.station.as_str()), bytes);
     let max_options = contest.constituencies.iter().map(|constituency| constituency.options.len()).max().unwrap_or(0);
     let mut encoder = packed::Columns::default();
@@ -218,6 +233,12 @@ fn pack_contest(
     let columns = columns.into_iter().map(|column| encoder.write(column, bytes)).collect();
     let merged = record.secrecy.merged.iter().filter(|merged| merged.contest == contest.id);
     let merged = merged.map(|row| (row.row.to_string(), row.stations.iter().map(Id::to_string).collect()));
+    let describe =
+        |annulment| Name::from_text(&in_all_languages(|words| annulments::describe(record, contest, annulment, words)));
+    let annulled_row = |(index, row): (usize, &StationRow)| {
+        let (annulment, station) = annulled.get(row.station)?;
+        Some((index, *annulment, !row.counted && station.figures.is_some()))
+    };
     ContestNames {
         id: contest.id.to_string(),
         title: Name::from_text(&in_all_languages(|words| titles::contest(&record.election, contest, words))),
@@ -237,6 +258,8 @@ fn pack_contest(
         stations: rows.len(),
         columns,
         merged: merged.collect(),
+        annulments: contest.annulments.iter().map(describe).collect(),
+        annulled: rows.iter().enumerate().filter_map(annulled_row).collect(),
         shown: featured_option(record, contest, determinations),
     }
 }
@@ -246,11 +269,11 @@ fn clamp_figure(number: u64) -> i64 {
     i64::try_from(number.min(1 << 52)).unwrap_or(0)
 }
 
-/// Returns the rows of all stations, with or without a protocol, sorted by name.
+/// Returns the rows of all stations, counted, missing or annulled, sorted by name.
 fn rows<'a>(
     contest: &Contest,
     count: &'a ContestCount,
-    missing: &[&'a MissingStation],
+    (missing, annulled): (&[&'a MissingStation], &[&'a AnnulledStation]),
     accounts: &[Account],
     regions: &BTreeMap<&Id, i64>,
 ) -> Vec<StationRow<'a>> {
@@ -266,7 +289,7 @@ fn rows<'a>(
             .iter()
             .map(|account| station.count.account(*account).map_or(0, |sum| clamp_figure(sum) + 1))
             .collect(),
-        votes: &station.count.votes,
+        votes: Cow::Borrowed(&station.count.votes),
     });
     let missing =
         missing.iter().map(|station| StationRow {
@@ -280,9 +303,24 @@ fn rows<'a>(
                     if *account == Account::OnList { station.on_list.map_or(0, |sum| clamp_figure(sum) + 1) } else { 0 }
                 })
                 .collect(),
-            votes: &[],
+            votes: Cow::default(),
         });
-    let mut rows: Vec<_> = counted.chain(missing).collect();
+    let annulled = annulled.iter().map(|station| {
+        let figures = station.figures.as_ref();
+        let options = contest.constituency(&station.constituency).into_iter().flat_map(|paper| &paper.options);
+        let account = |account: &Account| Some(clamp_figure(*figures?.accounts.get(account)?) + 1);
+        StationRow {
+            station: &station.station,
+            region: region(station.region.as_ref()),
+            constituency: ballots.get(&station.constituency).copied().unwrap_or(0),
+            counted: false,
+            accounts: accounts.iter().map(|kind| account(kind).unwrap_or(0)).collect(),
+            votes: options
+                .map(|option| figures.and_then(|figures| figures.votes.get(&option.id)).map_or(0, |votes| *votes))
+                .collect(),
+        }
+    });
+    let mut rows: Vec<_> = counted.chain(missing).chain(annulled).collect();
     rows.sort_by_key(|row| row.station);
     rows
 }

@@ -6,20 +6,18 @@ mod outcomes;
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
 
-use saylau_tally::finding::Finding;
-use serde::Serialize;
-
+use matching::{StationPaper, Stations};
+use outcomes::ChangedOutcome;
 use saylau_record::error::Error;
 use saylau_record::record::Record;
 use saylau_tally::correction::Corrected;
 use saylau_tally::count::{Account, ContestCount, Count, Figure, StationCount};
-use saylau_tally::election::Election;
+use saylau_tally::election::{Contest, Election};
+use saylau_tally::finding::Finding;
 use saylau_tally::text::{Id, Language};
+use serde::Serialize;
 
 use crate::comparison::LoadedResult;
-
-use matching::{StationPaper, Stations};
-use outcomes::ChangedOutcome;
 
 /// A comparison of an observer's figures with a result.
 #[derive(Debug, Serialize)]
@@ -38,6 +36,8 @@ pub struct Observation {
     pub(crate) outcomes: Vec<ChangedOutcome>,
     pub(crate) unknown_stations: Vec<Id>,
     pub(crate) ambiguous_stations: Vec<Id>,
+    /// The stations whose vote is annulled. One that has voted again is compared with its repeat voting.
+    pub(crate) annulled_stations: Vec<Annulled>,
     /// The stations that the result merges with others, of which the observer does not have exactly one row each.
     pub(crate) merged_stations: Vec<Id>,
     pub(crate) unknown_names: BTreeSet<String>,
@@ -60,6 +60,27 @@ pub(crate) struct Difference {
     pub(crate) observed: u64,
 }
 
+/// A station of the observer whose vote is annulled.
+#[derive(Debug, Serialize)]
+pub(crate) struct Annulled {
+    pub(crate) contest: Id,
+    pub(crate) station: Id,
+    pub(crate) repeated: bool,
+    /// The index of the annulment in its contest.
+    #[serde(skip)]
+    pub(crate) annulment: usize,
+}
+
+impl Annulled {
+    fn new(election: &Election, row: &StationPaper) -> Option<Self> {
+        let mut annulments = election.contest(row.contest)?.annulments.iter().enumerate().rev();
+        annulments.find_map(|(annulment, act)| {
+            let own = act.stations.iter().find(|own| own.station == row.station.station)?;
+            Some(Self { contest: row.contest.clone(), station: own.station.clone(), repeated: own.repeated, annulment })
+        })
+    }
+}
+
 impl Observation {
     /// Compares the result in the folder `result` with the counts read from an observer's files. If `against` is set,
     /// only that contest is compared. Names and stations match if `key` maps them to the same string.
@@ -76,12 +97,25 @@ impl Observation {
     ) -> Result<Self, Error> {
         let LoadedResult { record, sha256, counts, .. } = LoadedResult::load(result)?;
         let rows = matching::rows(&record.election, &counts, &record.secrecy.merged, key);
-        let stations = Stations::from_rows(rows.iter().filter(|row| against.is_none_or(|id| id == row.contest)));
+        let uncounted = uncounted_stations(&record.election);
+        let annulled = matching::rows(&record.election, &uncounted, &[], key);
+        let all = rows.iter().chain(&annulled);
+        let stations = Stations::from_rows(all.filter(|row| against.is_none_or(|id| id == row.contest)));
         let mut observation = Self::empty(record.clone(), sha256, rows_set_aside);
         let mut as_observed = counts.clone();
         let (observed, mut merged) = (without_assumed_invalid(observed, findings), BTreeMap::<_, Vec<_>>::new());
         for theirs in matching::rows(election, &observed, &[], key) {
-            match stations.find(&theirs)[..] {
+            let found = stations.find(&theirs);
+            if let [ours] = found[..]
+                && let Some(annulled) = Annulled::new(&record.election, ours)
+            {
+                let is_counted = annulled.repeated;
+                observation.annulled_stations.push(annulled);
+                if !is_counted {
+                    continue;
+                }
+            }
+            match found[..] {
                 [] => observation.unknown_stations.push(theirs.station.station.clone()),
                 [ours] if ours.member.is_some() => merged.entry(ours.at).or_default().push((ours, theirs)),
                 [ours] => observation.compare(ours, &theirs, &mut as_observed[ours.at.0].stations[ours.at.1].count),
@@ -122,6 +156,7 @@ impl Observation {
         !self.is_empty()
             && self.unknown_stations.is_empty()
             && self.ambiguous_stations.is_empty()
+            && self.annulled_stations.iter().all(|station| station.repeated)
             && self.merged_stations.is_empty()
             && self.unknown_names.is_empty()
             && self.unknown_accounts.is_empty()
@@ -141,6 +176,7 @@ impl Observation {
             outcomes: Vec::new(),
             unknown_stations: Vec::new(),
             ambiguous_stations: Vec::new(),
+            annulled_stations: Vec::new(),
             merged_stations: Vec::new(),
             unknown_names: BTreeSet::new(),
             unknown_accounts: BTreeSet::new(),
@@ -237,4 +273,19 @@ fn without_assumed_invalid(counts: &[ContestCount], findings: &[Finding]) -> Vec
         }
     }
     counts
+}
+
+/// Returns a row without figures for each annulled station that has not voted again.
+fn uncounted_stations(election: &Election) -> Vec<ContestCount> {
+    let of_contest = |contest: &Contest| {
+        let last: BTreeMap<_, _> = contest.annulled_stations().map(|own| (&own.station, own)).collect();
+        let stations = last.into_values().filter(|own| !own.repeated).map(|own| StationCount {
+            station: own.station.clone(),
+            region: own.region.clone(),
+            constituency: own.constituency.clone(),
+            count: Count::empty(contest.constituency(&own.constituency).map_or(0, |paper| paper.options.len())),
+        });
+        ContestCount { contest: contest.id.clone(), stations: stations.collect() }
+    };
+    election.contests.iter().map(of_contest).collect()
 }

@@ -11,7 +11,7 @@ use saylau_tally::text::Id;
 use super::blocks::{Block, Column, Section, prepend_heading};
 use super::reading::strip_advice;
 use crate::findings_csv;
-use crate::view::annulments::AnnulledFigures;
+use crate::view::annulments::{self, AnnulledFigures};
 use crate::view::corrections::{CorrectionRow, CorrectionsView};
 use crate::view::lower_commissions::{self, AcceptedRow};
 use crate::view::replacement::ProtocolView;
@@ -65,7 +65,9 @@ fn annulled_sections(record: &Record, words: &Words) -> Vec<Section> {
         let table = Block::table([FIGURE, (Column::Number, key!("column-number"))], rows, words);
         Section::new([Block::text(heading)].into_iter().chain(table).chain(notes.into_iter().map(Block::note)))
     };
-    AnnulledFigures::all(record, words).into_iter().map(to_section).collect()
+    let details = Section::new(annulments::details(record, words).into_iter().map(Block::text));
+    let details = (!details.blocks.is_empty()).then_some(details);
+    details.into_iter().chain(AnnulledFigures::all(record, words).into_iter().map(to_section)).collect()
 }
 
 fn new_protocol_section(protocol: ProtocolView, words: &Words) -> Section {

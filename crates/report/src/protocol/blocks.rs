@@ -43,15 +43,12 @@ pub(super) enum Block {
         columns: Vec<Column>,
         head: Vec<String>,
         rows: Vec<Vec<String>>,
+        /// The label of a space for the seal beside the table.
+        seal: Option<String>,
     },
     /// Labels, each with a line to fill in by hand.
     Blanks {
         labels: Vec<String>,
-    },
-    /// Space for the seal, with small print next to it.
-    Seal {
-        text: String,
-        notes: Vec<String>,
     },
 }
 
@@ -111,7 +108,7 @@ impl Block {
     /// Builds a table that has a column of labels followed by columns of numbers.
     pub(super) fn numbers(head: Vec<String>, rows: Vec<Vec<String>>) -> Self {
         let columns = [Column::Text].into_iter().chain(head.iter().skip(1).map(|_| Column::Number)).collect();
-        Self::Table { columns, head, rows }
+        Self::Table { columns, head, rows, seal: None }
     }
 
     /// Builds a table from column styles and header message keys, which may be empty. Omits empty columns, and returns
@@ -128,6 +125,7 @@ impl Block {
             columns: used.iter().map(|at| columns[*at].0).collect(),
             head: keys.map(|key| words.message(key)).collect(),
             rows: rows.iter().map(|row| used.iter().map(|at| sanitize(&row[*at])).collect()).collect(),
+            seal: None,
         })
     }
 

@@ -7,19 +7,22 @@ use saylau_record::record::Record;
 use saylau_tally::count::Count;
 use saylau_tally::election::{Constituency, Contest, ContestKind};
 use saylau_tally::law::ContestResult;
-use saylau_tally::outcome::{Determination, Step, StepKey};
+use saylau_tally::outcome::{Determination, ListSeats, Step, StepKey};
 
 use super::blocks::{Block, Column, Section, prepend_heading, spell_number, spell_votes};
 use super::reading::strip_advice;
 use crate::view::accounts;
 use crate::view::contest::{ConstituencyView, ContestView, ballot_order, format_share};
 use crate::view::list_results::ListResults;
+use crate::view::list_totals::{ListTotals, Total};
 use crate::view::palette::Palette;
 use crate::view::ranked::RoundsTable;
 
 /// The maximum number of constituencies in the signed text. With more, the figures move to an annex to keep the text
 /// readable.
 const MAX_INLINE_CONSTITUENCIES: usize = 10;
+
+const OPTION: (Column, &str) = (Column::Text, key!("column-option"));
 
 /// The data needed to render one contest.
 pub(super) struct ContestPart<'r> {
@@ -86,6 +89,7 @@ impl<'r> ContestPart<'r> {
         if self.view.constituencies.len() > 1 {
             first.extend(self.accounts_table(&accounts::contest_total(self.record, self.contest), None));
         }
+        first.extend(self.list_totals());
         if self.has_annex() {
             first.extend([&self.view.tally, &tr!(self.words, "protocol-in-annex")].map(Block::text));
             return vec![Section::new(first)];
@@ -134,29 +138,46 @@ impl<'r> ContestPart<'r> {
 
     fn votes(&self, race: &Race) -> Option<Block> {
         let (Race { decided, paper, determination, count }, words) = (race, self.words);
+        if decided.is_annulled {
+            let rows = decided
+                .options
+                .iter()
+                .map(|row| [row.name.clone(), row.votes.clone(), row.shortfall.clone().unwrap_or_default()]);
+            return Block::table(
+                [OPTION, (Column::Figure, key!("column-votes")), (Column::Note, key!("section-annulled"))],
+                rows,
+                words,
+            );
+        }
         let lists = ListResults::new(determination);
         let rows = decided.options.iter().zip(ballot_order(paper, count)).map(|(row, index)| {
             let option = &paper.options[index];
             let name = option.name.get(words.language());
             let name = if row.mark.is_empty() { name.to_owned() } else { format!("{name} — {}", row.mark) };
-            let seats = lists.seats(&option.id).filter(|list| decided.seats && list.seats > 0);
-            let seats = seats
-                .map(|list| spell_number(list.taken(), words))
-                .map(|(digits, spelled)| format!("{digits} ({spelled})"));
+            let seats = if decided.seats { lists.seats(&option.id).map_or(0, ListSeats::taken) } else { 0 };
             let (votes, in_words) = spell_votes(count.votes[index], words);
-            [name, votes, in_words, row.share.clone(), seats.unwrap_or_default()]
+            [name, votes, in_words, row.share.clone(), spell_seats(seats, words)]
         });
-        let columns = [
-            (Column::Text, key!("column-option")),
-            (
-                Column::Figure,
-                if decided.ranked.is_some() { key!("ranked-first-preferences") } else { key!("column-votes") },
-            ),
-            (Column::Note, key!("protocol-words")),
-            (Column::Number, key!("column-share")),
-            (Column::Number, key!("column-seats")),
-        ];
+        let heading = if decided.ranked.is_some() { key!("ranked-first-preferences") } else { key!("column-votes") };
+        let columns = vote_columns(heading);
         Block::table(columns, rows, words)
+    }
+
+    /// Returns the votes and seats of the lists in all constituencies together.
+    fn list_totals(&self) -> Vec<Block> {
+        let words = self.words;
+        let Some(all) = ListTotals::new(self.record, self.contest, self.result, words) else { return Vec::new() };
+        let row = |total: &Total| {
+            let (votes, in_words) = spell_votes(total.votes, words);
+            let share = format_share(total.votes, all.base, total.threshold, words);
+            [total.name.to_owned(), votes, in_words, share, spell_seats(total.seats, words)]
+        };
+        let table = Block::table(vote_columns(key!("column-votes")), all.totals.iter().map(row), words);
+        [Block::heading(tr!(words, "all-constituencies"))]
+            .into_iter()
+            .chain(table)
+            .chain([Block::note(&all.base_line)])
+            .collect()
     }
 
     /// Returns the regional results of a constitutional amendment, which also needs a majority in enough regions.
@@ -199,4 +220,21 @@ fn rounds_table(table: &RoundsTable, words: &Words) -> Block {
         [tr!(words, "column-option")].into_iter().chain(table.head.iter().cloned()).collect(),
         rows.collect(),
     )
+}
+
+/// Returns the columns of a table of votes. `votes` is the message key of their heading.
+fn vote_columns(votes: &'static str) -> [(Column, &'static str); 5] {
+    [
+        OPTION,
+        (Column::Figure, votes),
+        (Column::Note, key!("protocol-words")),
+        (Column::Number, key!("column-share")),
+        (Column::Number, key!("column-seats")),
+    ]
+}
+
+/// Formats a number of seats in digits and in words. Returns an empty string for none.
+fn spell_seats(seats: u64, words: &Words) -> String {
+    let (digits, spelled) = spell_number(seats, words);
+    if seats == 0 { String::new() } else { format!("{digits} ({spelled})") }
 }

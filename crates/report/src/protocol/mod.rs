@@ -91,7 +91,6 @@ impl Protocol {
 /// Returns the status of a result that lacks only signatures. It does not say so, because this protocol will be signed.
 fn unsigned_status(record: &Record, signatures: &Signatures, words: &Words) -> Option<String> {
     match State::new(record, Some(signatures)) {
-        State::Counted | State::OwnRule if record.provisional => Some("state-provisional"),
         State::OwnRule if record.commission.is_none() => Some("state-unofficial"),
         State::Counted | State::OwnRule => Some("state-final"),
         _ => None,

@@ -15,11 +15,7 @@ const DEFAULT_ROLES: [Role; 7] =
 /// Returns the blocks that end the signed text.
 pub(super) fn blocks(commission: Option<&Commission>, signatures: &Signatures, words: &Words) -> Vec<Block> {
     let signed = signatures.signed();
-    let mut blocks = vec![
-        Block::heading(tr!(words, "protocol-signatures")),
-        Block::Blanks { labels: vec![tr!(words, "protocol-drawn-up"), tr!(words, "protocol-place")] },
-        signature_table(commission, &signed, words),
-    ];
+    let mut blocks = vec![Block::heading(tr!(words, "protocol-signatures"))];
     let mut notes = Vec::new();
     if let Some(commission) = commission {
         notes.push(tr!(words, "protocol-must-sign", members = commission.members.len(), must = commission.must_sign));
@@ -35,11 +31,14 @@ pub(super) fn blocks(commission: Option<&Commission>, signatures: &Signatures, w
         blocks.extend(dissents(commission, signatures, words).iter().map(Block::text));
     }
     notes.extend([tr!(words, "protocol-ink"), tr!(words, "protocol-source")]);
-    blocks.push(Block::Seal { text: tr!(words, "protocol-seal"), notes });
+    blocks.extend(notes.into_iter().map(Block::note));
+    blocks.push(Block::Blanks { labels: vec![tr!(words, "protocol-drawn-up"), tr!(words, "protocol-place")] });
+    blocks.push(signature_table(commission, &signed, words));
     blocks
 }
 
-/// Returns a table with a line for each member. It has a column for digital signatures only if `signed` is not empty.
+/// Returns a table with a line for each member, beside the seal. It has a column for digital signatures only if
+/// `signed` is not empty.
 fn signature_table(commission: Option<&Commission>, signed: &[&Member], words: &Words) -> Block {
     let mut columns = vec![
         (Column::Text, key!("protocol-member-name")),
@@ -58,6 +57,7 @@ fn signature_table(commission: Option<&Commission>, signed: &[&Member], words: &
             .map_or_else(|| DEFAULT_ROLES.map(unnamed).into(), |known| known.members.iter().map(named).collect()),
         head: columns.iter().map(|(_, key)| words.message(key)).collect(),
         columns: columns.iter().map(|(column, _)| *column).collect(),
+        seal: Some(tr!(words, "protocol-seal")),
     }
 }
 

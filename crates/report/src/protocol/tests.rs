@@ -50,7 +50,7 @@ pub(crate) fn html(protocol: &Protocol) -> String {
 fn rows(sections: &[Section]) -> Vec<(&[Column], &[String])> {
     let mut all = Vec::new();
     for block in sections.iter().flat_map(|section| &section.blocks) {
-        if let Block::Table { columns, head, rows } = block {
+        if let Block::Table { columns, head, rows, .. } = block {
             assert!(head.is_empty() || head.len() == columns.len(), "{head:?}");
             assert!(rows.iter().all(|row| row.len() == columns.len()), "{rows:?}");
             all.extend(rows.iter().map(|row| (&columns[..], &row[..])));

@@ -1,5 +1,7 @@
 //! Renders an audit as text for a terminal.
 
+use saylau_i18n::wording::without_noun;
+use saylau_i18n::{Values, Words, key, numbers, tr};
 use saylau_record::audit::assess::{Conclusion, RecountReason};
 use saylau_record::audit::frame::{AuditRow, Frame};
 use saylau_record::audit::plan::{MAX_DRAWS, Plan, costliest_assertion};
@@ -10,8 +12,6 @@ use saylau_tally::election::Contest;
 use saylau_tally::law::Assertion;
 use saylau_tally::share::Ratio;
 use saylau_tally::text::{Id, Language, visible};
-
-use saylau_i18n::{Values, Words, key, numbers, tr};
 
 use crate::view::closeness::describe_change;
 use crate::view::{lookup, titles};
@@ -182,7 +182,7 @@ impl<'a> AuditFormatter<'a> {
         let words = &self.words;
         match because {
             RecountReason::Changed { constituency, .. } => {
-                tr!(words, "audit-because-changed", constituency = constituency.as_str())
+                tr!(words, "audit-because-changed", constituency = without_noun(constituency.as_str()))
             }
             RecountReason::MoreBallots { station, .. } => {
                 tr!(words, "audit-because-more-ballots", station = station.as_str())
@@ -207,7 +207,7 @@ impl<'a> AuditFormatter<'a> {
         if assertion.constituency == Id::nation() {
             return change;
         }
-        tr!(self.words, "audit-in-constituency", change, constituency = assertion.constituency.as_str())
+        tr!(self.words, "audit-in-constituency", change, constituency = without_noun(assertion.constituency.as_str()))
     }
 }
 

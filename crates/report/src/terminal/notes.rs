@@ -123,9 +123,9 @@ fn distinct_flags(record: &Record, headline: &[String], words: &Words) -> Vec<St
 fn findings_summary(record: &Record, words: &Words) -> Option<String> {
     let describe = |key: &str, found: u64| (found > 0).then(|| words.say_number(key, "found", found));
     let (blocking, accepted) = record.findings.count_severity(Severity::Blocking);
-    let blocking = blocking.saturating_sub(
-        lookup::findings(record).filter(|finding| finding.is_caused_by(lookup::findings(record))).count() as u64,
-    );
+    let caused = || lookup::findings(record).filter(|finding| finding.is_caused_by(lookup::findings(record))).count();
+    let blocking =
+        if record.is_counting() { record.open_errors() + accepted } else { blocking.saturating_sub(caused() as u64) };
     let accepted = describe(key!("found-accepted"), accepted).map_or_default(|accepted| format!(" ({accepted})"));
     let found = [
         describe(key!("found-blocking"), blocking).map(|problems| problems + &accepted),

@@ -1,5 +1,7 @@
 //! Renders the comparison with an observer's figures as text for a terminal.
 
+use std::collections::BTreeMap;
+
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Values, Words, key, tr};
 use saylau_tally::text::{Id, Language, visible};
@@ -8,7 +10,7 @@ use super::comparison::{MAX_LISTED, figure_line};
 use crate::comparison::ComparedFigure;
 use crate::observed::{Difference, Observation};
 use crate::view::corrections::place_name;
-use crate::view::titles;
+use crate::view::{annulments, titles};
 
 /// Renders the number of matching stations, each difference, the effect on the outcomes, and what could not be
 /// compared.
@@ -18,15 +20,19 @@ pub fn render_observation(observation: &Observation, language: Language) -> Stri
         .then(|| [header_lines, difference_lines, outcome_lines].into_iter())
         .into_iter()
         .flatten();
-    let paragraphs = compared.map(|lines| lines(observation, words)).chain([unmatched_lines(observation, words)]);
+    let paragraphs = compared
+        .map(|lines| lines(observation, words))
+        .chain([annulled_lines, unmatched_lines].map(|lines| lines(observation, words)));
     paragraphs.filter(|lines| !lines.is_empty()).map(|lines| lines.join("\n") + "\n").collect::<Vec<_>>().join("\n")
 }
 
 fn header_lines(observation: &Observation, words: &Words) -> Vec<String> {
     let election = &observation.record.election;
     let contests = election.contests.iter().filter(|contest| observation.contests.contains(&contest.id));
-    let unmatched =
-        observation.unknown_stations.len() + observation.ambiguous_stations.len() + observation.merged_stations.len();
+    let unmatched = observation.unknown_stations.len()
+        + observation.ambiguous_stations.len()
+        + observation.merged_stations.len()
+        + observation.annulled_stations.iter().filter(|station| !station.repeated).count();
     let values = Values::default()
         .names("contests", contests.map(|contest| titles::contest(election, contest, words)), words)
         .number("agreeing", observation.stations_agreeing, words)
@@ -99,4 +105,26 @@ fn unmatched_lines(observation: &Observation, words: &Words) -> Vec<String> {
         (key!("observed-unknown-accounts"), accounts.iter().map(String::as_str).collect()),
     ];
     lists.into_iter().filter(|(_, all)| !all.is_empty()).map(line).collect()
+}
+
+/// Returns a line for each annulment of the observer's stations.
+fn annulled_lines(observation: &Observation, words: &Words) -> Vec<String> {
+    let record = &observation.record;
+    let mut by_act = BTreeMap::<_, Vec<String>>::new();
+    for station in &observation.annulled_stations {
+        by_act
+            .entry((&station.contest, station.annulment, station.repeated))
+            .or_default()
+            .push(station.station.to_string());
+    }
+    let line = |((contest, annulment, repeated), stations): ((&Id, usize, bool), Vec<String>)| {
+        let contest = record.election.contest(contest)?;
+        let key = if repeated { key!("observed-repeated-stations") } else { key!("observed-annulled-stations") };
+        let values = Values::default()
+            .number("all", stations.len() as u64, words)
+            .text("list", visible(&annulments::first_names(stations)))
+            .text("act", annulments::describe(record, contest, contest.annulments.get(annulment)?, words));
+        Some(words.say(key, &values))
+    };
+    by_act.into_iter().filter_map(line).collect()
 }

@@ -5,6 +5,7 @@ use std::fmt::Write as _;
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Words, key, tr};
 use saylau_record::certification::Certification;
+use saylau_record::progress::NOT_REPORTED;
 use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::outcome::{Outcome, Question, QuestionKind, Step, StepKey};
 use saylau_tally::relations;
@@ -94,12 +95,7 @@ impl Refusal<'_> {
         let sums: Vec<_> = counts.iter().filter_map(|count| count.sums().ok()).collect();
         let outstanding = outstanding::lines(election, expected, &sums, words);
         // A station whose protocol was rejected is missing too, but it has reported.
-        let is_about_absence = |finding: &Finding| {
-            OUTSTANDING
-                .iter()
-                .chain(&[Code::RegionWithoutStations, Code::PartMissing])
-                .any(|code| finding.code == *code)
-        };
+        let is_about_absence = |finding: &Finding| NOT_REPORTED.iter().any(|code| finding.code == *code);
         if !outstanding.is_empty() && self.certification.open_causes().any(is_about_absence) {
             let _ = writeln!(text, "{}\n", outstanding.join("\n"));
         }

@@ -23,7 +23,7 @@ use crate::view::deputies::ListDeputies;
 use crate::view::headline::Headline;
 use crate::view::minutes::minutes;
 use crate::view::parts::PartsTable;
-use crate::view::{accounts, assumptions, contest, law, lookup, rounds, standing, status, titles};
+use crate::view::{accounts, annulments, assumptions, contest, law, lookup, rounds, standing, status, titles};
 
 /// The parts of a result summary. No line contains control characters.
 pub struct Summary {
@@ -67,9 +67,10 @@ impl Summary {
         let Headline { first, then, stand } = Headline::new(record, chamber.as_ref(), words);
         let then = then.map_or_default(|(_, name, rest)| format!(" {name} {rest}"));
         let mut headline: Vec<String> = [first + &then].into_iter().chain(stand).collect();
-        let mut figures: Vec<Vec<String>> =
-            chamber.iter().filter_map(|chamber| seats_table(record, chamber, steps, words)).collect();
+        let seats = list_totals::lines(record, steps, words).or_else(|| seats_table(chamber.as_ref()?, words));
+        let mut figures = Vec::from_iter(seats);
         figures.extend(contest_tables(record, steps, words));
+        figures.extend(Some(annulments::details(record, words)).filter(|lines| !lines.is_empty()));
         figures.extend(ListDeputies::all(record, words).into_iter().map(deputy_lines));
         if steps {
             figures.extend(PartsTable::all(record, words).into_iter().map(parts_table));
@@ -179,13 +180,11 @@ fn parts_table(PartsTable { place, head, rows }: PartsTable) -> Vec<String> {
 }
 
 /// Returns the table of seats by party, if the seats come from several ballot papers.
-fn seats_table(record: &Record, chamber: &Chamber, all: bool, words: &Words) -> Option<Vec<String>> {
+fn seats_table(chamber: &Chamber, words: &Words) -> Option<Vec<String>> {
     if !chamber.is_of_many || !chamber.can_rank_parties || chamber.parties.is_empty() {
         return None;
     }
-    if let Some(totals) = list_totals::lines(record, all, words) {
-        return Some(totals);
-    }
+
     let row = |party: &PartySeats| vec![format!("  {}", party.name), words.whole(party.seats), party.from.clone()];
     let rows: Vec<_> = chamber.rows().map(row).collect();
     let lines = table::lines(&rows, &[Align::Left, Align::Right, Align::Left]);

@@ -1,6 +1,6 @@
-//! Annulments: the sentences that name them at the top of a result, and the annulled figures.
+//! Annulments: a line for each act at the top of a result, what follows from them, and the annulled figures.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_i18n::wording::{self, Names, capitalize};
 use saylau_i18n::{Values, Words, citation, key, numbers, tr};
@@ -21,7 +21,7 @@ use crate::view::{accounts, rounds, titles};
 const MAX_NAMED: usize = 10;
 
 /// Joins the first names of a list, for a sentence at the top of a result.
-pub(super) fn first_names(names: impl IntoIterator<Item = String>) -> String {
+pub(crate) fn first_names(names: impl IntoIterator<Item = String>) -> String {
     let mut seen = BTreeSet::new();
     let mut names: Vec<_> = names.into_iter().filter(|name| seen.insert(name.clone())).take(MAX_NAMED + 1).collect();
     if let Some(more) = names.get_mut(MAX_NAMED) {
@@ -30,24 +30,95 @@ pub(super) fn first_names(names: impl IntoIterator<Item = String>) -> String {
     names.join(", ")
 }
 
-/// Returns the sentences about the annulments: each decision, the annulled quarter, the turnout and what is to be
-/// repeated.
+/// Returns one line for each act, however many places and contests it covers.
 pub(crate) fn lines(record: &Record, words: &Words) -> Vec<String> {
-    let contests = || record.election.contests.iter().filter(|contest| !contest.annulments.is_empty());
-    let mut lines = Vec::new();
-    for contest in contests() {
-        let title = titles::contest(&record.election, contest, words);
-        let title = if record.election.contests.len() > 1 { format!("{title}: ") } else { String::new() };
-        let groups = contest.annulments.chunk_by(is_same_decision);
-        let own = groups.map(|group| describe(record, contest, group, words));
-        let own = own.chain(quarter_lines(record, contest, words)).chain(turnout_line(record, contest, words));
-        lines.extend(own.map(|line| format!("{title}{line}")));
-    }
-    lines.extend(contests().next().map(|_| announced_numbers(record, words)).into_iter().flatten());
-    lines.iter().map(|line| visible(&line.replace(['\n', '\r', '\t'], " ")).into_owned()).collect()
+    let line = |contest, group: &[&Annulment]| {
+        let is_awaited = group.iter().any(|annulment| annulment.awaited_stations().next().is_some());
+        let awaited = is_awaited.then(|| tr!(words, "annulment-awaited"));
+        (
+            act(record, contest, group, words) + &awaited.map_or_default(|awaited| format!(" {awaited}")),
+            names_contest(record, group[0]),
+        )
+    };
+    once_for_all_contests(record, |contest| acts(contest).iter().map(|group| line(contest, group)).collect(), words)
 }
 
-/// Returns `true` if two annulments differ only in their places, and so can share a sentence.
+/// Returns what follows from the annulments: for each act, for the turnout, and for what is to be repeated.
+pub(crate) fn details(record: &Record, words: &Words) -> Vec<String> {
+    let of_contest = |contest| {
+        let detail = |group: Vec<&Annulment>| {
+            let place = say_about(key!("annulment-places"), record, contest, &group, words);
+            (format!("{place}. {}", consequence(record, contest, &group, words)), names_contest(record, group[0]))
+        };
+        let acts = acts(contest).into_iter().map(detail);
+        let others = quarter_lines(record, contest, words).into_iter().chain(turnout_line(record, contest, words));
+        acts.chain(others.map(|line| (line, false))).collect()
+    };
+    let mut lines = once_for_all_contests(record, of_contest, words);
+    if !lines.is_empty() {
+        lines.extend(announced_numbers(record, words));
+    }
+    lines
+}
+
+/// Describes one annulment in full: who decided it, why, and what follows.
+pub(crate) fn describe(record: &Record, contest: &Contest, annulment: &Annulment, words: &Words) -> String {
+    let [act, consequence] = [act, consequence].map(|sentence| sentence(record, contest, &[annulment], words));
+    on_one_line(&format!("{act} {consequence}"))
+}
+
+/// Collects the `lines` of each contest that has annulments. A line is said once, and names its contests unless it holds
+/// for all or is flagged as doing so itself.
+fn once_for_all_contests<'r>(
+    record: &'r Record,
+    lines: impl Fn(&'r Contest) -> Vec<(String, bool)>,
+    words: &Words,
+) -> Vec<String> {
+    let contests = &record.election.contests;
+    let mut titled: Vec<(String, Vec<String>)> = Vec::new();
+    let mut positions = BTreeMap::new();
+    for contest in contests.iter().filter(|contest| !contest.annulments.is_empty()) {
+        for (line, is_titled) in lines(contest) {
+            let position = *positions.entry(line.clone()).or_insert(titled.len());
+            if position == titled.len() {
+                titled.push((line, Vec::new()));
+            }
+            titled[position].1.extend((!is_titled).then(|| titles::contest(&record.election, contest, words)));
+        }
+    }
+    let with_titles = |(line, mut titles): (String, Vec<String>)| {
+        titles.dedup();
+        on_one_line(&if (1..contests.len()).contains(&titles.len()) {
+            format!("{}: {line}", titles.join("; "))
+        } else {
+            line
+        })
+    };
+    titled.into_iter().map(with_titles).collect()
+}
+
+fn on_one_line(text: &str) -> String {
+    visible(&text.replace(['\n', '\r', '\t'], " ")).into_owned()
+}
+
+/// Returns `true` if the place of an annulment shows its contest, because no other contest has constituencies.
+fn names_contest(record: &Record, annulment: &Annulment) -> bool {
+    let mut divided = record.election.contests.iter().filter(|contest| contest.constituency(&Id::nation()).is_none());
+    annulment.area == Area::Constituency && annulment.place != Id::nation() && divided.nth(1).is_none()
+}
+
+/// Groups the annulments of a contest that differ only in their places.
+fn acts(contest: &Contest) -> Vec<Vec<&Annulment>> {
+    let mut acts: Vec<Vec<&Annulment>> = Vec::new();
+    for annulment in &contest.annulments {
+        match acts.iter_mut().rfind(|act| is_same_decision(act[0], annulment)) {
+            Some(act) => act.push(annulment),
+            None => acts.push(vec![annulment]),
+        }
+    }
+    acts
+}
+
 fn is_same_decision(first: &Annulment, second: &Annulment) -> bool {
     let key =
         |entry: &Annulment| (entry.area, entry.date, entry.votes_again, entry.repeat_date, entry.stations.is_empty());
@@ -60,27 +131,35 @@ fn place_name(record: &Record, contest: &Contest, annulment: &Annulment, words: 
     match annulment.area {
         Area::Station => place.to_string(),
         Area::Region => region_name(&record.election, place, words),
-        Area::Constituency => {
-            contest.constituency(place).map_or_else(|| place.to_string(), |paper| words.translate(&paper.name))
-        }
+        Area::Constituency => wording::without_noun(
+            contest.constituency(place).map_or(place.as_str(), |paper| paper.name.get(words.language())),
+        ),
     }
 }
 
-/// Describes one decision, which may annul several places, and what follows from it.
-fn describe(record: &Record, contest: &Contest, group: &[Annulment], words: &Words) -> String {
-    let (first, language) = (&group[0], words.language());
+/// Formats the message `key` about an act, which may annul several places.
+fn say_about(key: &str, record: &Record, contest: &Contest, group: &[&Annulment], words: &Words) -> String {
+    let (first, language) = (group[0], words.language());
     let is_whole = first.area == Area::Constituency && first.place == Id::nation();
     let author = first.part.iter().map(String::as_str).chain([first.author.get(language)]);
-    let decision = tr!(
-        words,
-        "annulment-decision",
-        area = if is_whole { "whole" } else { first.area.name() },
-        places = first_names(group.iter().map(|annulment| place_name(record, contest, annulment, words))),
-        count = if group.len() == 1 { "one" } else { "other" },
-        author = author.collect::<Vec<_>>().join(": "),
-        date = words.date(first.date),
-        reason = first.reason.get(language).trim_end_matches('.')
-    );
+    let values = Values::default()
+        .text("area", if is_whole { "whole" } else { first.area.name() })
+        .text("places", first_names(group.iter().map(|annulment| place_name(record, contest, annulment, words))))
+        .text("count", if group.len() == 1 { "one" } else { "other" })
+        .text("author", author.collect::<Vec<_>>().join(": "))
+        .text("date", words.date(first.date))
+        .text("reason", first.reason.get(language).trim_end_matches('.'));
+    words.say(key, &values)
+}
+
+/// Says what is annulled, by whom and why.
+fn act(record: &Record, contest: &Contest, group: &[&Annulment], words: &Words) -> String {
+    say_about(key!("annulment-decision"), record, contest, group, words)
+}
+
+/// Says what follows from an act, with the provision.
+fn consequence(record: &Record, contest: &Contest, group: &[&Annulment], words: &Words) -> String {
+    let first = group[0];
     let is_awaited = group.iter().any(|annulment| annulment.awaited_stations().next().is_some());
     let mut stations = group.iter().flat_map(|annulment| &annulment.stations);
     let consequence = match first.repeat_date {
@@ -94,7 +173,7 @@ fn describe(record: &Record, contest: &Contest, group: &[Annulment], words: &Wor
     };
     let law = if matches!(contest.kind, ContestKind::Custom(_)) { None } else { record.edition.law() };
     let law = law.map(|edition| citation::format(&annulment_rule(&contest.kind, first.area, edition).0, words));
-    format!("{decision} {consequence}{}", law.map_or_default(|law| format!(" [{law}]")))
+    consequence + &law.map_or_default(|law| format!(" [{law}]"))
 }
 
 /// Returns the flags about an annulled quarter, which matter even while the repeat voting is awaited.

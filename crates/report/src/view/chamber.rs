@@ -2,6 +2,9 @@
 
 use std::collections::BTreeMap;
 
+use saylau_i18n::{Words, key, tr};
+use saylau_record::record::Record;
+use saylau_record::state::State;
 use saylau_tally::election::{BallotOption, Contest, ContestKind};
 use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::text::Id;
@@ -10,10 +13,7 @@ use crate::view::contest::is_waiting;
 use crate::view::hemicycle::{self, Hemicycle};
 use crate::view::palette::Palette;
 use crate::view::titles::{self, is_majilis};
-use crate::view::{assumptions, lookup, rounds};
-use saylau_i18n::{Words, key, tr};
-use saylau_record::record::Record;
-use saylau_record::state::State;
+use crate::view::{assumptions, lookup, palette, rounds};
 
 /// The maximum number of seats per party that are drawn as blocks, to limit the page size.
 const MAX_BLOCKS: u64 = 10_000;
@@ -146,7 +146,7 @@ impl Chamber {
         let (mut won, open, vacant) = tally_seats(record, &settled, words)?;
         let filled: u64 = won.values().map(SeatTally::seats).sum();
         // Attribute no seats while anything is unresolved.
-        if matches!(State::new(record, None), State::Counting(_) | State::Open) {
+        if record.is_counting() || State::new(record, None) == State::Open {
             won.clear();
         }
         let not_stated = won.remove(&Holder::NotStated);
@@ -180,6 +180,42 @@ impl Chamber {
         } else {
             Some(chamber.with_parties(won.into_values().collect(), not_stated, words))
         }
+    }
+
+    /// Builds the view of a Chamber with `all` seats from the seats of its parties, largest first. Deputies without a
+    /// party have no name.
+    pub(crate) fn from_parties(parties: Vec<(Option<String>, u64)>, all: u64, words: &Words) -> Self {
+        let (mut won, mut not_stated) = (Vec::new(), None);
+        for (name, constituencies) in parties {
+            match name {
+                Some(name) => {
+                    won.push(SeatTally { constituencies, lists: 0, colour: palette::nth_colour(won.len()), name })
+                }
+                None => {
+                    not_stated = Some(SeatTally {
+                        constituencies,
+                        name: tr!(words, "composition-no-party"),
+                        ..SeatTally::default()
+                    })
+                }
+            }
+        }
+        let chamber = Self {
+            parties: Vec::new(),
+            others: Vec::new(),
+            all,
+            filled: won.iter().chain(&not_stated).map(SeatTally::seats).sum(),
+            vacant: 0,
+            runoffs: Vec::new(),
+            kind: ContestKind::MajilisConstituency,
+            drawing: None,
+            label: String::new(),
+            mixed: false,
+            is_of_many: true,
+            can_rank_parties: !won.is_empty(),
+            is_complete: true,
+        };
+        chamber.with_parties(won, not_stated, words)
     }
 
     fn with_parties(self, mut won: Vec<SeatTally>, not_stated: Option<SeatTally>, words: &Words) -> Self {

@@ -5,8 +5,8 @@ use saylau_i18n::{Values, Words, key, numbers, tr};
 use saylau_record::record::Record;
 use saylau_tally::comparisons::Change;
 use saylau_tally::election::Contest;
-use saylau_tally::law::{Certainty, Closeness, Margin, OptionStanding, Standing};
-use saylau_tally::outcome::Determination;
+use saylau_tally::law::{Closeness, Margin, OptionStanding, Standing};
+use saylau_tally::outcome::{Determination, ListSeats, Outcome};
 use saylau_tally::text::Id;
 
 use super::margins::DecidedPaper;
@@ -35,7 +35,8 @@ enum RawMargin<'r> {
 
 /// Returns up to `limit` of the closest margins across all constituencies.
 pub(crate) fn closest_margins(record: &Record, limit: usize, words: &Words) -> Vec<MarginView> {
-    let margins = record.closeness.iter().flat_map(|closeness| {
+    let is_decided = |entry: &&Closeness| record.progress_in(&entry.contest, &entry.constituency).is_none();
+    let margins = record.closeness.iter().filter(is_decided).flat_map(|closeness| {
         closeness
             .margins
             .iter()
@@ -167,9 +168,9 @@ pub(crate) fn certainty_view(
     determination: &Determination,
     words: &Words,
 ) -> Option<Certain> {
-    let is_match = |entry: &&Certainty| entry.contest == *contest && entry.constituency == determination.constituency;
-    let certainty = record.certainty.iter().find(is_match)?;
-    let names = Names::new(&record.election, contest, &determination.constituency, words).short();
+    let id = &determination.constituency;
+    let names = Names::new(&record.election, contest, id, words).short();
+    let certainty = record.certainty_in(contest, id)?;
     let mut notes = vec![tr!(words, "certain-voters", voters = certainty.voters)];
     if certainty.certain {
         let outcome = wording::outcome(determination, &names, words);
@@ -227,9 +228,18 @@ fn describe_standing(prospect: &OptionStanding, determination: &Determination, n
             }
         }
     };
+    let all_seats = match &determination.outcome {
+        Outcome::Seats { seats, vacant } => seats.iter().map(ListSeats::taken).sum::<u64>() + vacant,
+        _ => 0,
+    };
     match &prospect.seats {
-        Some(seats) if prospect.standing != Standing::OutOfReach => {
-            let key = if seats.from == seats.to { key!("certain-seats-exactly") } else { key!("certain-seats") };
+        Some(seats) if prospect.standing != Standing::OutOfReach && (seats.from > 0 || seats.to < all_seats) => {
+            let key = match seats.from {
+                from if from == seats.to => key!("certain-seats-exactly"),
+                0 => key!("certain-seats-at-most"),
+                _ if seats.to >= all_seats => key!("certain-seats-at-least"),
+                _ => key!("certain-seats"),
+            };
             let values = Values::default().number("from", seats.from, words).number("to", seats.to, words);
             format!("{standing}; {}", words.say(key, &values))
         }

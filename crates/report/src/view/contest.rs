@@ -75,6 +75,8 @@ pub(crate) struct ConstituencyView {
     /// Whether the vote elects nobody, so that no option may be highlighted as a winner.
     pub(crate) void: bool,
     pub(crate) quorum: Option<Quorum>,
+    /// Whether the whole vote is annulled, so that `options` has no counted figures.
+    pub(crate) is_annulled: bool,
     /// The sentence that states the base of the shares.
     pub(crate) base: Option<String>,
     pub(crate) options: Vec<OptionRow>,
@@ -109,7 +111,7 @@ pub(crate) struct OptionRow {
     pub(crate) seats: String,
     /// A short outcome label, which may be empty.
     pub(crate) mark: String,
-    /// The votes that a list lacks to reach its threshold.
+    /// The votes that a list lacks to reach its threshold, or the annulled votes.
     pub(crate) shortfall: Option<String>,
     /// Whether the option won a seat, a place in the runoff or the vote.
     pub(crate) won: bool,
@@ -244,7 +246,10 @@ impl ConstituencyView {
             near: near.as_ref().map(|near| &near.option),
             are_answers: names.are_answers(),
         };
-        let options = if reported {
+        let is_annulled = record.is_annulled(&contest.id, &constituency.id);
+        let options = if is_annulled {
+            annulled_rows(contest, constituency, words)
+        } else if reported {
             option_rows(record, CountedPaper { contest, constituency, count }, &standing, words)
         } else {
             Vec::new()
@@ -287,6 +292,7 @@ impl ConstituencyView {
             open: !counting && is_open(determination),
             waiting: is_waiting(record, contest, determination),
             void,
+            is_annulled,
             quorum: if counting { None } else { Quorum::new(determination, &names, words) },
             base,
             seats: matches!(outcome, Some(Outcome::Seats { .. })),
@@ -548,6 +554,22 @@ fn option_rows(
         }
     };
     order.into_iter().enumerate().map(row).collect()
+}
+
+/// Returns the rows of an annulled constituency, in the order of the ballot paper.
+fn annulled_rows(contest: &Contest, paper: &Constituency, words: &Words) -> Vec<OptionRow> {
+    let row = |option: &BallotOption| {
+        let votes = contest
+            .excluded_stations(&paper.id)
+            .try_fold(0_u64, |sum, station| sum.checked_add(*station.figures.as_ref()?.votes.get(&option.id)?));
+        OptionRow {
+            name: words.translate(&option.name),
+            votes: tr!(words, "mark-annulled"),
+            shortfall: votes.map(|votes| tr!(words, "annulled-not-counted", votes = words.votes(votes))),
+            ..OptionRow::default()
+        }
+    };
+    paper.options.iter().map(row).collect()
 }
 
 /// Returns the option indices in display order, which also determines their colours: by votes, or yes before no for a

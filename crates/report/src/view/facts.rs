@@ -34,7 +34,14 @@ impl Fact {
 /// Returns the key figures of the lead contest. While stations are missing, their number is left to the status label.
 pub(crate) fn contest_facts(record: &Record, contest: &Contest, turnout: Option<String>, words: &Words) -> Vec<Fact> {
     let count = accounts::contest_total(record, contest);
-    let stations = if record.progress(&contest.id).is_none() { accounts::station_count(&count) } else { None };
+    let stations = if record
+        .progress(&contest.id)
+        .is_some_and(|progress| progress.stations.is_some() || record.lacks_stations())
+    {
+        None
+    } else {
+        accounts::station_count(&count)
+    };
     let has_stations = contest.kind != ContestKind::Senate && places::are_stations(record, contest);
     let stations = if has_stations { stations } else { None };
     let stations = stations.map(|stations| match OmittedStations::new(record, contest) {

@@ -1,7 +1,7 @@
 //! The headline of a result: the winner and any close call.
 //!
 //! The headline is derived from the outcomes and margins, and never claims more than the record. It names no winner
-//! while stations are missing or a question is open.
+//! while the count goes on or a question is open.
 
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Values, Words, key, tr};
@@ -13,6 +13,7 @@ use saylau_tally::outcome::{DecisionKind, Determination, ListSeats, Outcome, Que
 
 use crate::view::chamber::Chamber;
 use crate::view::contest::is_open;
+use crate::view::list_totals::ListTotals;
 use crate::view::near_threshold::NearThreshold;
 use crate::view::palette::Palette;
 use crate::view::{assumptions, commission_decisions, lookup, minutes, outstanding, rounds, standing, titles};
@@ -38,6 +39,7 @@ impl Headline {
     pub(crate) fn new(record: &Record, chamber: Option<&Chamber>, words: &Words) -> Self {
         let mut headline = Self::from_outcomes(record, chamber, words);
         if record.provisional {
+            headline.stand.splice(..0, leading_lists(record, words));
             headline.stand.extend(outstanding::lines(&record.election, &record.expected, &record.sums, words));
         }
         headline.stand.extend(super::completion::line(record, words));
@@ -59,7 +61,7 @@ impl Headline {
         let body = chamber.filter(|chamber| chamber.is_of_many && chamber.kind != ContestKind::Senate);
         let last: Vec<_> =
             contests.iter().flat_map(|(contest, result)| last_rounds(record, contest, result, &seconds)).collect();
-        let is_whole_part = record.election.part.is_some() && !matches!(State::new(record, None), State::Counting(_));
+        let is_whole_part = record.election.part.is_some() && !record.is_counting();
         let headline = match (body, &last[..]) {
             _ if is_whole_part => Self::plain(tr!(words, "outcome-figures")),
             (Some(chamber), _) => chamber_headline(record, chamber, words),
@@ -158,7 +160,7 @@ fn chamber_headline(record: &Record, chamber: &Chamber, words: &Words) -> Headli
         _ => key!("headline-deputies-elected"),
     };
     let filled = words.say(filled, &values(chamber.filled));
-    if matches!(State::new(record, None), State::Counting(_)) {
+    if record.is_counting() {
         return counting_headline((chamber.filled > 0).then_some(filled), words);
     }
     let first = match chamber.parties.as_slice() {
@@ -271,6 +273,22 @@ fn counting_headline(so_far: Option<String>, words: &Words) -> Headline {
     Headline { first: tr!(words, "headline-counting"), then: None, stand }
 }
 
+/// Names the leading list of each contest that is still being counted, unless the headline is about that contest alone.
+fn leading_lists(record: &Record, words: &Words) -> Vec<String> {
+    let describe = |(contest, result): (&Contest, &ContestResult)| {
+        record.progress(&contest.id)?;
+        let leader = match &contest.constituencies[..] {
+            [only] if lookup::first_round_count(&record.election) > 1 && contest.is_of_lists() => {
+                standing::describe_lead(only, record.count_of(&contest.id, &only.id)?, words)
+            }
+            _ => tr!(words, "headline-leading", option = ListTotals::new(record, contest, result, words)?.leader()?),
+        };
+        let title = titles::contest(&record.election, contest, words);
+        Some(if record.results.len() > 1 { format!("{title}: {leader}") } else { leader })
+    };
+    lookup::results(record).filter_map(describe).collect()
+}
+
 /// Builds the headline for constituencies without party data, stating how many have a winner.
 fn constituencies_headline(
     record: &Record,
@@ -337,7 +355,7 @@ fn single_ballot_headline(
     let then = |in_key: &str, out_key: &str| {
         near.as_ref().map(|near| {
             let key = match near.votes {
-                0 => key!("then-exactly"),
+                0 if in_key != key!("then-in-without-seat") => key!("then-exactly"),
                 _ if near.met => in_key,
                 _ => out_key,
             };
@@ -394,10 +412,11 @@ fn single_ballot_headline(
                 .filter(|step| [StepKey::ListBelowBar, StepKey::OwnBarMissed].contains(&step.key))
                 .count();
             let below = (below > 0).then(|| tr!(words, "stand-below", lists = below));
+            let has_no_seat = near.as_ref().is_some_and(|near| won.iter().all(|list| list.option != near.option));
             Headline {
                 first: words
                     .say(key, &values.names("option", tied.iter().map(|list| names.option(&list.option)), words)),
-                then: then(key!("then-in"), key!("then-out")),
+                then: then(if has_no_seat { key!("then-in-without-seat") } else { key!("then-in") }, key!("then-out")),
                 stand: others.into_iter().chain(vacant).chain(below).collect(),
             }
         }

@@ -1,8 +1,12 @@
 //! The last part of the report page: findings, acceptances, decisions, legal parameters and input files.
 
 use jiff::civil::Date;
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Words, key, tr};
+use saylau_record::record::{FindingsRecord, Record};
+use saylau_record::secrecy::DEFINITION;
 use saylau_tally::election::Election;
-use saylau_tally::finding::Source;
+use saylau_tally::finding::{Severity, Source};
 use saylau_tally::outcome::{DecisionKind, RecordedDecision};
 use saylau_tally::text::{Id, Text};
 
@@ -10,10 +14,6 @@ use crate::findings_csv;
 use crate::view::assumptions;
 use crate::view::corrections::place_name;
 use crate::view::mappings::MappingsView;
-use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Words, key, tr};
-use saylau_record::record::{FindingsRecord, Record};
-use saylau_record::secrecy::DEFINITION;
 
 /// The view of a result's inputs.
 #[derive(Default)]
@@ -112,14 +112,15 @@ impl InputsView {
             parameters: parameter_rows(record, words),
             edition_sha256: record.edition.sha256.clone(),
             mappings: MappingsView::new(record, words),
-            ..Self::from_findings(&record.findings, Some(&record.election), &record.sources, words)
+            ..Self::from_findings(&record.findings, Some(record), &record.sources, words)
         }
     }
 
-    /// Builds a view of only the findings and sources, which is all that a parliamentary vote has.
+    /// Builds a view of only the findings and sources, which is all that a parliamentary vote has. `record` is that
+    /// of an election.
     pub(crate) fn from_findings(
         findings: &FindingsRecord,
-        election: Option<&Election>,
+        record: Option<&Record>,
         sources: &[Source],
         words: &Words,
     ) -> Self {
@@ -128,9 +129,9 @@ impl InputsView {
         let unlisted = (found > listed).then(|| tr!(words, "findings-unlisted", listed, found));
         let rows = findings.rows_set_aside;
         Self {
-            counts: count_rows(findings, words),
+            counts: count_rows(findings, record, words),
             none: tr!(words, "findings-none"),
-            listed: listed_rows(findings, election, words),
+            listed: listed_rows(findings, record, words),
             unlisted,
             rows_set_aside: (rows > 0).then(|| tr!(words, "rows-set-aside", rows)),
             sources: sources
@@ -153,9 +154,15 @@ impl InputsView {
     }
 }
 
-fn count_rows(findings: &FindingsRecord, words: &Words) -> Vec<FindingRow> {
+/// Returns the severity to show for a finding. A place that may still report is which is no error.
+fn severity_name(record: Option<&Record>, code: &str, severity: Severity) -> &'static str {
+    let is_awaited = severity == Severity::Blocking && record.is_some_and(|record| record.awaits(code));
+    if is_awaited { "outstanding" } else { findings_csv::severity_name(severity) }
+}
+
+fn count_rows(findings: &FindingsRecord, record: Option<&Record>, words: &Words) -> Vec<FindingRow> {
     let row = |count: &saylau_record::record::FindingCount| {
-        let class = findings_csv::severity_name(count.severity);
+        let class = severity_name(record, &count.code, count.severity);
         let accepted =
             (count.accepted > 0).then(|| format!(" · {}", tr!(words, "found-accepted", found = count.accepted)));
         FindingRow {
@@ -168,15 +175,15 @@ fn count_rows(findings: &FindingsRecord, words: &Words) -> Vec<FindingRow> {
     findings.counts.iter().filter(|count| !assumptions::is_always_shown(&count.code, count.severity)).map(row).collect()
 }
 
-fn listed_rows(findings: &FindingsRecord, election: Option<&Election>, words: &Words) -> Vec<ListedRow> {
+fn listed_rows(findings: &FindingsRecord, record: Option<&Record>, words: &Words) -> Vec<ListedRow> {
     let row = |listed: &saylau_record::record::ListedFinding| {
-        let class = findings_csv::severity_name(listed.finding.severity);
+        let class = severity_name(record, &listed.finding.code, listed.finding.severity);
         ListedRow {
             class,
             severity: words.message(&format!("severity-{class}")),
             place: listed.finding.place.as_ref().map_or_default(findings_csv::format_place),
             station: listed.finding.station.as_ref().map_or_default(Id::to_string),
-            message: findings_csv::message(&listed.finding, election, words),
+            message: findings_csv::message(&listed.finding, record.map(|record| &record.election), words),
             accepted: listed.accepted,
         }
     };

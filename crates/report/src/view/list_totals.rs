@@ -23,6 +23,8 @@ pub(crate) struct ListTotals<'r> {
     pub(crate) base: u64,
     /// The sentence that states the base.
     pub(crate) base_line: String,
+    /// Whether the count goes on, so that no list has seats yet.
+    pub(crate) is_counting: bool,
 }
 
 /// The totals of one list or other option.
@@ -38,20 +40,22 @@ pub(crate) struct Total<'r> {
 }
 
 impl<'r> ListTotals<'r> {
-    /// Returns `None` unless the contest has lists under a custom rule in several constituencies, and all are decided.
+    /// Returns `None` unless the contest has lists under a custom rule in several constituencies, and none has
+    /// an open question. While the count goes on, the totals have no seats.
     pub(crate) fn new(record: &'r Record, contest: &'r Contest, result: &ContestResult, words: &Words) -> Option<Self> {
         let (ContestKind::Custom(CustomRule::PartyList { .. }), [first, _, ..]) =
             (&contest.kind, &result.determinations[..])
         else {
             return None;
         };
+        let is_counting = record.progress(&contest.id).is_some();
         let (mut totals, mut base) = (BTreeMap::<&str, Total>::new(), 0_u64);
         for (paper, determination) in contest.constituencies.iter().zip(&result.determinations) {
-            let count = record.count_of(&contest.id, &paper.id)?;
-            if contest::is_open(determination) || record.progress_in(&contest.id, &paper.id).is_some() {
+            let Some(count) = record.count_of(&contest.id, &paper.id) else { continue };
+            if contest::is_open(determination) && !is_counting {
                 return None;
             }
-            base = base.checked_add(summary::share_base(determination)?)?;
+            base = base.checked_add(summary::share_base(determination).or(count.votes_cast().ok())?)?;
             let lists = ListResults::new(determination);
             for (option, votes) in paper.options.iter().zip(&count.votes) {
                 let total = totals.entry(option.list_key()).or_default();
@@ -60,13 +64,22 @@ impl<'r> ListTotals<'r> {
                     record.election.party_of(option).map_or(&option.name, |party| &party.name).get(words.language());
                 total.is_list = option.role == Role::Contender;
                 total.votes = total.votes.checked_add(*votes)?;
-                total.seats = total.seats.checked_add(lists.seats(&option.id).map_or(0, ListSeats::taken))?;
-                total.threshold = lists.list_threshold(&option.id);
+                if !is_counting {
+                    total.seats = total.seats.checked_add(lists.seats(&option.id).map_or(0, ListSeats::taken))?;
+                    total.threshold = lists.list_threshold(&option.id);
+                }
             }
         }
         let mut totals: Vec<Total> = totals.into_values().collect();
         totals.sort_by_key(|total| Reverse((total.is_list, total.seats > 0, total.votes)));
-        Some(Self { totals, base, base_line: contest::base_line(record, contest, first, base, words) })
+        Some(Self { totals, base, base_line: contest::base_line(record, contest, first, base, words), is_counting })
+    }
+
+    /// Returns the name of the list with the most votes, or `None` if no list is ahead.
+    pub(crate) fn leader(&self) -> Option<&'r str> {
+        let mut lists = self.totals.iter().filter(|total| total.is_list);
+        let first = lists.next()?;
+        (first.votes > lists.next().map_or(0, |second| second.votes)).then_some(first.name)
     }
 
     /// Returns the totals as the table of one ballot paper.
@@ -90,7 +103,7 @@ impl<'r> ListTotals<'r> {
             place: tr!(words, "all-constituencies"),
             base: Some(self.base_line.clone()),
             options: self.totals.iter().map(row).collect(),
-            seats: true,
+            seats: !self.is_counting,
             ..ConstituencyView::default()
         }
     }

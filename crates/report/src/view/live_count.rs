@@ -92,7 +92,7 @@ pub fn races(record: &Record, findings: &[Finding], language: Language) -> Vec<R
             let rest = match certain.iter().find(|entry| entry.contest == contest.id && entry.constituency == *id) {
                 Some(Certainty { certain: true, voters, .. }) => Rest::CannotChange(*voters),
                 Some(Certainty { voters, .. }) => Rest::CanChange(*voters),
-                None if missing.is_empty() && record.progress_in(&contest.id, id).is_none() => Rest::AllIn,
+                None if missing.is_empty() && !record.may_lack_stations(contest, id) => Rest::AllIn,
                 None => Rest::Unknown,
             };
             let place = if several { titles::place(&record.election, contest, id, words) } else { String::new() };

@@ -17,7 +17,7 @@ use crate::view::near_threshold::NearThreshold;
 use crate::view::palette::Palette;
 use crate::view::regions::ShareBase;
 use crate::view::tiles::{self, Tile};
-use crate::view::{lookup, standing};
+use crate::view::{lookup, outstanding, standing};
 
 /// The map of a contest, with all its display modes.
 pub(crate) struct MapView {
@@ -81,13 +81,14 @@ impl MapView {
         let draw = |name: String, part: &dyn Fn(&Id) -> Fraction| {
             Mode::from_shares(record, &places, Shares { name, part, bar: None }, words)
         };
-        let reported = |region: &Id| reporting_progress(record, contest, sums, region);
+        let progress = outstanding::by_region(contest, record.expected_in(&contest.id), &record.sums);
+        let reported = |region: &Id| progress.as_ref()?.get(region).map(|&[counted, all]| (counted, all));
         let turnout = |region: &Id| {
             let count = region_accounts(sums, region);
             count.account(Account::Issued).zip(count.account(Account::OnList))
         };
         let mut modes = Vec::new();
-        if record.progress(&contest.id).is_some() {
+        if record.lacks_stations() && record.progress(&contest.id).is_some() {
             modes.extend(draw(tr!(words, "map-reported"), &reported));
         }
         modes.extend(
@@ -213,18 +214,6 @@ fn vote_modes(
         modes.push(Mode { name: tr!(words, "column-leader"), tiles, legend });
     }
     Some(modes)
-}
-
-/// Returns the number of a region's stations that have reported, and the number expected.
-fn reporting_progress(record: &Record, contest: &Contest, sums: &ContestSums, region: &Id) -> Fraction {
-    let expected = record.expected.iter().find(|expected| expected.contest == contest.id)?;
-    // If a missing station has no region, the regional totals are unknown.
-    if expected.missing.iter().any(|station| station.region.is_none()) {
-        return None;
-    }
-    let missing = expected.missing.iter().filter(|station| station.region.as_ref() == Some(region)).count();
-    let counted = region_accounts(sums, region).stations;
-    Some((counted, counted.checked_add(missing as u64)?))
 }
 
 fn percent(part: u64, whole: u64) -> u64 {

@@ -19,6 +19,11 @@ use crate::view::lookup;
 /// The number of colours in `report.css`, excluding the neutral one. Further colours are generated.
 const PREDEFINED: usize = 12;
 
+/// Returns the predefined colour for the zero-based position `place`.
+pub(crate) fn nth_colour(place: usize) -> usize {
+    place % PREDEFINED + 1
+}
+
 /// The colours of an election.
 pub(crate) struct Palette<'r> {
     record: &'r Record,
@@ -61,7 +66,7 @@ impl<'r> Palette<'r> {
             Role::Yes => 1,
             Role::No => 2,
             Role::AgainstAll | Role::WriteIn | Role::Withdrawn => 0,
-            Role::Contender if self.parties.is_empty() => place % PREDEFINED + 1,
+            Role::Contender if self.parties.is_empty() => nth_colour(place),
             // An independent is neutral, because any other colour could be mistaken for a party's.
             Role::Contender => self.party(option.list_key()),
         }

@@ -1,5 +1,7 @@
 //! The votes of a national contest by region.
 
+use std::collections::BTreeSet;
+
 use saylau_i18n::{Words, numbers, tr};
 use saylau_record::record::Record;
 use saylau_tally::CustomRule;
@@ -9,6 +11,7 @@ use saylau_tally::outcome::{Determination, StepKey};
 use saylau_tally::text::Id;
 
 use crate::view::contest::{format_share, region_name, threshold};
+use crate::view::outstanding;
 
 /// The maximum number of option columns that fit on a sheet. `results.csv` has all options.
 const MAX_COLUMNS: usize = 10;
@@ -61,15 +64,25 @@ impl RegionTable {
         let mut order: Vec<usize> = (0..constituency.options.len()).collect();
         order.sort_by(|a, b| nation.votes[*b].cmp(&nation.votes[*a]));
         order.truncate(MAX_COLUMNS);
-        let named = record.election.regions.iter().map(|region| &region.id).filter(|id| regions.contains_key(*id));
-        let unnamed = regions.keys().filter(|id| record.election.regions.iter().all(|region| &region.id != *id));
+        let progress = record
+            .progress(&contest.id)
+            .and_then(|_| outstanding::by_region(contest, record.expected_in(&contest.id), &record.sums));
+        let ids: BTreeSet<&Id> =
+            regions.keys().chain(progress.iter().flat_map(|progress| progress.keys().copied())).collect();
+        let named = record.election.regions.iter().map(|region| &region.id).filter(|id| ids.contains(id));
+        let unnamed = ids.iter().copied().filter(|id| record.election.regions.iter().all(|region| &region.id != *id));
+        let empty = Count::empty(constituency.options.len());
         let (base, bar) = (ShareBase::new(record, contest, determination), threshold(determination));
         let row = |id: &Id| {
-            let count = &regions[id];
+            let count = regions.get(id).unwrap_or(&empty);
+            let all = progress.as_ref().and_then(|progress| progress.get(id)).map(|[_, all]| *all);
             let base = base.of(count).unwrap_or(0);
             let most = count.votes.iter().copied().max().unwrap_or(0);
             let cell = |index: &usize| {
                 let number = count.votes[*index];
+                if count.stations == 0 {
+                    return RegionCell { votes: String::new(), share: "–".to_owned(), leads: false };
+                }
                 RegionCell {
                     votes: words.votes(number),
                     share: format_share(number, base, bar, words),
@@ -80,7 +93,10 @@ impl RegionTable {
                 id: id.to_string(),
                 name: region_name(&record.election, id, words),
                 stations_number: count.stations,
-                stations: words.whole(count.stations),
+                stations: all.map_or_else(
+                    || words.whole(count.stations),
+                    |all| tr!(words, "regions-reported", counted = count.stations, all),
+                ),
                 turnout: turnout(count, words).unwrap_or_default(),
                 cells: order.iter().map(cell).collect(),
             }
@@ -92,7 +108,7 @@ impl RegionTable {
             shortened: (order.len() < constituency.options.len())
                 .then(|| tr!(words, "regions-shortened", columns = MAX_COLUMNS)),
             pooled: pooled_note(record, &contest.id, &constituency.id, words),
-            has_stations: rows.iter().any(|row| row.stations_number > 1),
+            has_stations: progress.is_some() || rows.iter().any(|row| row.stations_number > 1),
             has_turnout: rows.iter().any(|row| !row.turnout.is_empty()),
             rows,
         })

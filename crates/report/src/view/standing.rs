@@ -1,14 +1,14 @@
-//! Describes the outcome of a constituency, or its leader while stations are missing.
+//! Describes the outcome of a constituency, or its leader while the count goes on.
 
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Values, Words, key, tr};
+use saylau_record::record::Record;
 use saylau_tally::count::Count;
 use saylau_tally::election::{Constituency, Contest, Role};
 use saylau_tally::outcome::{Determination, Outcome, Step};
 use saylau_tally::text::Id;
 
 use crate::view::{rounds, status};
-use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Values, Words, key, tr};
-use saylau_record::record::Record;
 
 /// Describes the outcome of a constituency in one sentence, or its leader if the count is incomplete.
 pub(crate) fn outcome(record: &Record, contest: &Contest, determination: &Determination, words: &Words) -> String {
@@ -16,27 +16,22 @@ pub(crate) fn outcome(record: &Record, contest: &Contest, determination: &Determ
     let id = &determination.constituency;
     let names = Names::new(&record.election, contest_id, id, words);
     match (record.progress_in(contest_id, id), record.count_of(contest_id, id)) {
-        (None, count) => {
-            let outcome = describe_first_round(record, contest, determination, &names, words)
-                .unwrap_or_else(|| wording::outcome(determination, &names, words));
-            // Other constituencies are still being counted, so show that this one is complete.
-            let count = if record.progress(contest_id).is_some() { count } else { None };
-            match count {
-                Some(count) => {
-                    let all =
-                        saylau_record::state::Progress { counted: count.stations, stations: Some(count.stations) };
-                    format!("{}. {outcome}", status::progress(all, words))
-                }
-                None => outcome,
-            }
+        (None, None) if record.is_annulled(contest_id, id) => {
+            tr!(words, "outcome-annulled", outcome = wording::outcome(determination, &names, words))
         }
+        (None, _) => describe_first_round(record, contest, determination, &names, words)
+            .unwrap_or_else(|| wording::outcome(determination, &names, words)),
         (Some(_), None) => tr!(words, "leads-not-reported"),
         (Some(progress), Some(count)) => {
             let lead =
                 contest.constituency(id).map_or_default(|constituency| describe_lead(constituency, count, words));
             let ranked_note =
                 contest.ranked_reading().map_or_default(|_| format!(" {}", tr!(words, "ranked-first-only")));
-            format!("{}. {lead}{ranked_note}", status::progress(progress, words))
+            if progress.stations.is_some() {
+                format!("{}. {lead}{ranked_note}", status::progress(progress, words))
+            } else {
+                lead + &ranked_note
+            }
         }
     }
 }

@@ -1,23 +1,33 @@
 //! Describes the status of a result and anything that is unresolved.
 
-use saylau_tally::election::Contest;
-use saylau_tally::finding::Severity;
+use saylau_i18n::wording::{self, Names};
+use saylau_i18n::{Words, tr};
+use saylau_record::progress::Progress;
+use saylau_record::record::Record;
+use saylau_record::state::State;
+use saylau_tally::election::{Contest, ContestKind};
 
 use crate::view::commission_decisions::OmittedStations;
 use crate::view::{contest, lookup, titles};
-use saylau_i18n::wording::{self, Names};
-use saylau_i18n::{Words, tr};
-use saylau_record::record::Record;
-use saylau_record::state::{Progress, State};
 
 /// Returns the status label of a result.
 pub(crate) fn label(record: &Record, state: &State, words: &Words) -> String {
+    // A college of electors is no station.
+    let lacks_stations = || {
+        record.lacks_stations() && record.election.contests.iter().all(|contest| contest.kind != ContestKind::Senate)
+    };
     match state {
-        State::Counting(progress) => self::progress(*progress, words),
+        State::Counting(progress) if progress.stations.map_or_else(lacks_stations, |all| all > progress.counted) => {
+            self::progress(*progress, words)
+        }
+        State::Counting(Progress { counted, stations: Some(stations) }) => {
+            tr!(words, "state-provisional-of", counted, stations)
+        }
+        State::Counting(_) => tr!(words, "state-provisional"),
         State::OtherEdition { edition } => tr!(words, "state-other-edition", name = edition),
         State::Open => tr!(words, "state-open"),
         State::Certified { signed, members } => tr!(words, "state-certified", signed, members),
-        State::OwnRule | State::Counted if record.provisional => tr!(words, "state-provisional"),
+
         State::OwnRule if record.commission.is_none() => tr!(words, "state-unofficial"),
         State::OwnRule | State::Counted => tr!(words, "state-counted"),
     }
@@ -40,14 +50,13 @@ pub(crate) fn banner(record: &Record, words: &Words) -> Option<String> {
 
 /// Returns `true` if stations are missing or were left out by the commission.
 fn lacks_stations(record: &Record) -> bool {
-    let lacks =
-        |contest: &Contest| record.progress(&contest.id).is_some() || OmittedStations::new(record, contest).is_some();
-    record.election.contests.iter().any(lacks)
+    record.lacks_stations()
+        || record.election.contests.iter().any(|contest| OmittedStations::new(record, contest).is_some())
 }
 
 /// Returns the number of stations, if every contest states it.
 fn expected_station_count(record: &Record) -> Option<u64> {
-    let stated = |contest: &Contest| record.expected.iter().find(|expected| expected.contest == contest.id)?.stations;
+    let stated = |contest: &Contest| record.expected_in(&contest.id)?.stations;
     record.election.contests.iter().map(stated).collect::<Option<Vec<u64>>>()?.into_iter().max()
 }
 
@@ -66,8 +75,7 @@ pub(crate) fn coverage_note(record: &Record, words: &Words) -> Option<String> {
 /// Returns a sentence for each reason why the result is unresolved.
 pub(crate) fn reasons(record: &Record, words: &Words) -> Vec<String> {
     let mut reasons = Vec::new();
-    let (blocking, accepted) = record.findings.count_severity(Severity::Blocking);
-    let open = blocking.saturating_sub(accepted);
+    let open = record.open_errors();
     if open > 0 {
         reasons.push(tr!(words, "reason-findings", findings = open));
     }

@@ -108,7 +108,11 @@ pub(crate) fn kind(record: &Record, contest: &Contest, words: &Words) -> String 
 
 /// Returns the name of a constituency, adding a label if it is just a number.
 pub(crate) fn constituency(constituency: &Constituency, words: &Words) -> String {
-    let name = constituency.name.get(words.language());
+    place_name(constituency.name.get(words.language()), words)
+}
+
+/// Like [`constituency`], for one that has no ballot paper yet.
+pub(crate) fn place_name(name: &str, words: &Words) -> String {
     if name.bytes().all(|byte| byte.is_ascii_digit()) {
         return tr!(words, "constituency-number", number = name);
     }

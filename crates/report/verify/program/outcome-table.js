@@ -1,5 +1,5 @@
 // ---- outcome.csv, which follows from the record (docs/reference/outcome-csv.md) ---------------------------------------------------------
-/* global OUTCOME_CSV, cellOf, decode, fail, hasOpenFindings, progressOf, withLineFeeds */
+/* global OUTCOME_CSV, cellOf, countingIn, decode, fail, hasOpenFindings, isBefore080, progressOf, withLineFeeds */
 /* exported checkOutcomeTable, outcomeTable */
 
 /**
@@ -93,8 +93,10 @@ function outcomeTable(record) {
     const isOfLists = kind === "majilis-list" || kind.maslikhat?.by === "lists" || kind.custom?.rule === "party-list";
     const first = typeof round === "object" ? election.contests.find(({ id }) => id === round.second.follows) : undefined;
     const firstPapers = new Map(first?.constituencies.map(({ id, options }) => [id, options]));
+    // The table of an earlier release has outcomes wherever no station was known to be missing.
+    const isCounting = isBefore080(record) ? progress[index]?.isIncomplete : countingIn(record, index);
     for (const [place, { id, options }] of contest.constituencies.entries()) {
-      const pending = progress[index]?.isIncomplete(id) ? "counting" : isInDoubt ? "undecided" : undefined;
+      const pending = isCounting?.(id) ? "counting" : isInDoubt ? "undecided" : undefined;
       const rows = paperRows(contest, options, sums[index].constituencies[id]?.votes, results[index].determinations[place], pending);
       for (const { option, round, votes, base, decimals, status, seats } of rows.sort((a, b) => a.round - b.round || Number((b.votes ?? 0n) - (a.votes ?? 0n)))) {
         const party = parties.get(option.party ?? firstPapers.get(id)?.find(other => other.id === option.id)?.party ?? "");

@@ -73,7 +73,7 @@ function checkReport({ files, record }) {
   const [page, stored] = ["report.html", "record.json"].map(name => files.get(name) ?? fail("file-missing", name));
   const html = decode(page), digest = sha256(stored);
   const votes = votesByName(record);
-  for (const [, name, fullName = "", cell] of html.matchAll(/<span class="name">(?:<i [^>]*><\/i>)?([^<]*)(?:<em>[^<]*<\/em>)?(?:<small>([^<]*))?(?:(?!<\/tr>)[^])*?class="number cast">([^<]*)</g)) {
+  for (const [, name, fullName = "", cell] of html.matchAll(/<span class="name">(?:<i [^>]*><\/i>)?([^<]*)(?:<em>[^<]*<\/em> ?)?(?:<small>([^<]*))?(?:(?!<\/tr>)[^])*?class="number cast">([^<]*)</g)) {
     const due = votes.get(plainText(name)) ?? votes.get(plainText(fullName)), digits = cell.replace(/\D/g, "");
     if (due && digits && !due.has(Number(digits))) fail("report", `report.html: ${plainText(name)}`, due.size === 1 ? `${[...due][0]}` : undefined, digits);
   }

@@ -1,13 +1,15 @@
 // ---- The status of a result: whether stations are missing or a question is open ------------------------------------------------------
 /* global editionsOf, groupBy */
-/* exported hasOpenFindings, progressOf, statusOf */
+/* exported countingIn, hasOpenFindings, progressOf, statusOf */
 
 /**
  * @typedef {{ counted: number, stations?: number }} Progress
  * @typedef {{ contest: string, stations?: number, reported?: number, missing?: { constituency?: string }[], regions?: string[] }} ExpectedStations
+ * @typedef {{ code: string, values?: Record<string, { number?: number, text?: string }> }} StatusFinding
  * @typedef {object} StatusContest
  * @property {string} id
  * @property {any} kind
+ * @property {string | { second: { follows: string } }} [round]
  * @property {{ threshold_in?: string }} [lists]
  * @property {{ id: string }[]} constituencies
  * @property {{ votes_again: boolean, stations: { constituency: string, repeated?: boolean }[] }[]} [annulments]
@@ -19,12 +21,28 @@
  * @property {{ date: string, contests: StatusContest[] }} election
  * @property {{ constituencies: Record<string, { stations: number }> }[]} sums
  * @property {ExpectedStations[]} [expected]
- * @property {{ counts: { severity: string, found: number, accepted: number }[] }} findings
- * @property {{ determinations: { outcome: { kind: string } }[] }[]} results
+ * @property {{ counts: { code: string, severity: string, found: number, accepted: number }[], listed: { finding: StatusFinding }[] }} findings
+ * @property {{ determinations: { constituency: string, outcome: { kind: string } }[] }[]} results
  */
 
 /** Whether a blocking finding has not been accepted. @param {StatusRecord} record */
 const hasOpenFindings = ({ findings }) => findings.counts.some(({ severity, found, accepted }) => severity === "blocking" && accepted < found);
+
+/** The findings that only say that a place has not reported. */
+const NOT_REPORTED = ["station-missing", "runoff-lacks-station", "constituency-without-stations", "region-without-stations", "runoff-lacks-region", "part-missing",
+  "repeat-voting-pending", "contest-without-rows", "protocol-without-figures"];
+
+/** Returns the values of the findings with a code. @param {StatusRecord} record @param {string} code */
+const valuesOf = ({ findings }, code) => findings.listed.filter(({ finding }) => finding.code === code).map(({ finding }) => finding.values ?? {});
+
+/** Whether a blocking finding is neither accepted nor, in a provisional result, about figures that are still to come. @param {StatusRecord} record */
+function hasOpenErrors(record) {
+  /** @param {string} code */
+  const isShort = code => ["stations-not-as-stated", "control-figure-differs"].includes(code)
+    && valuesOf(record, code).every(({ counted, expected, stations }) => (counted?.number ?? 0) < ((expected ?? stations)?.number ?? 0));
+  const open = record.findings.counts.filter(({ severity, found, accepted }) => severity === "blocking" && accepted < found);
+  return open.some(({ code }) => !(record.provisional && (NOT_REPORTED.includes(code) || isShort(code))));
+}
 
 /**
  * Returns the progress of a contest, and a test for the constituencies that may be incomplete. Returns `undefined` if no station is missing.
@@ -53,6 +71,21 @@ function progressOf(record, index) {
 }
 
 /**
+ * Returns a test for the constituencies of a contest that have a leader instead of an outcome. A provisional result still states a first round
+ * that has led to a runoff, an annulled constituency and an open question.
+ * @param {StatusRecord} record @param {number} index
+ * @returns {(constituency: string) => boolean}
+ */
+function countingIn(record, index) {
+  if (!record.provisional) return () => false;
+  const { election: { contests }, sums, results } = record, progress = progressOf(record, index);
+  const hasRunoff = contests.some(({ round }, i) => typeof round === "object" && round.second.follows === contests[index].id && Object.keys(sums[i].constituencies).length > 0);
+  const open = new Set(results[index].determinations.filter(({ outcome }) => outcome.kind === "unresolved").map(({ constituency }) => constituency));
+  // A constituency without a count is either annulled or incomplete.
+  return id => Boolean(progress?.isIncomplete(id)) || !(hasRunoff || open.has(id) || !sums[index].constituencies[id]);
+}
+
+/**
  * Returns the status of a result apart from its signatures, as the name of a label and its values. The report has the same labels.
  * @param {StatusRecord} record
  * @returns {{ name: string, edition?: string } & Partial<Progress>}
@@ -60,10 +93,15 @@ function progressOf(record, index) {
 function statusOf(record) {
   const { election, edition, results } = record;
   const largest = election.contests.flatMap((_, index) => progressOf(record, index) ?? []).sort((a, b) => (b.stations ?? 0) - (a.stations ?? 0) || b.counted - a.counted)[0];
-  if (largest) return { name: largest.stations ? "counting" : "counting-unknown", counted: largest.counted, stations: largest.stations };
+  const control = valuesOf(record, "control-figure-differs").find(({ figure, counted, expected, region, constituency, place }) =>
+    record.provisional && figure?.text === "stations" && !(region ?? constituency ?? place) && (counted?.number ?? 0) < (expected?.number ?? 0));
+  const provisional = control ? { name: "counting", counted: control.counted.number, stations: control.expected.number } : { name: "provisional" };
+  if (largest?.stations) return { name: "counting", counted: largest.counted, stations: largest.stations };
+  // A college of electors is no station.
+  if (largest) return control || election.contests.some(({ kind }) => kind === "senate") ? provisional : { name: "counting-unknown", counted: largest.counted };
   const isCustom = election.contests.every(({ kind }) => kind.custom);
   if (!isCustom && editionsOf(record).findLast(({ from }) => from <= election.date)?.name !== edition.name) return { name: "other-edition", edition: edition.name };
-  if (hasOpenFindings(record) || results.some(({ determinations }) => determinations.some(({ outcome }) => outcome.kind === "unresolved"))) return { name: "open" };
-  if (record.provisional) return { name: "provisional" };
+  if (hasOpenErrors(record) || results.some(({ determinations }) => determinations.some(({ outcome }) => outcome.kind === "unresolved"))) return { name: "open" };
+  if (record.provisional) return provisional;
   return { name: isCustom && !record.commission ? "unofficial" : "counted" };
 }

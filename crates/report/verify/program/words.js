@@ -85,7 +85,7 @@ const WORDS = {
       on_list: "тізімдердегі сайлаушылар", present: "қатысқан таңдаушылар", received: "комиссия алған бюллетеньдер", issued: "берілген бюллетеньдер", issued_outside: "үй-жайдан тыс берілген бюллетеньдер", unused: "пайдаланылмай жойылған бюллетеньдер", lost: "жоғалған бюллетеньдер", unaccounted: "есепте жоқ бюллетеньдер", in_boxes: "жәшіктерден алынған бюллетеньдер", in_mobile_boxes: "тасымалданатын жәшіктерден алынған бюллетеньдер", invalid: "жарамсыз бюллетеньдер", blank: "белгі қойылмаған бюллетеньдер", overvoted: "артық белгі қойылған бюллетеньдер", valid: "жарамды бюллетеньдер", not_counted: "жарамды, бірақ есепке алынбайтын бюллетеньдер",
     },
     outcomes: {
-      elected: "{names} сайланды.", "one-elected": "{names} сайланды.", leads: "Ең көп дауыс: {names}. Ешкім сайланбайды.", figures: "Бұл – сайлаудың бір бөлігінің ғана деректері, олар өздігінен ештеңені шешпейді.", counting: "Санау жүріп жатыр: учаскелер жетіспейді.", runoff: "Екінші тур: {names}.", "repeat-election": "Қайта сайлау.", "not-elected": "Ешкім сайланбады.", seats: "Мандаттар: {names}.", vacant: "{n} мандат бос қалады.",
+      elected: "{names} сайланды.", "one-elected": "{names} сайланды.", leads: "Ең көп дауыс: {names}. Ешкім сайланбайды.", figures: "Бұл – сайлаудың бір бөлігінің ғана деректері, олар өздігінен ештеңені шешпейді.", counting: "Әзірге дауыс жоқ.", level: "Әзірге дауыс тең.", leading: "{name} алда.", runoff: "Екінші тур: {names}.", "repeat-election": "Қайта сайлау.", "not-elected": "Ешкім сайланбады.", seats: "Мандаттар: {names}.", vacant: "{n} мандат бос қалады.",
       "not-distributed": "Мандаттар бөлінбеді.", "not-valid": "Өткізілмеді деп танылды.", adopted: "Шешім қабылданды.", "not-adopted": "Шешім қабылданбады.", unresolved: "Шешілмеген: заң бұл сұрақты ашық қалдырады.",
     },
     votes: { quorate: "Кворум бар.", adopted: "Қабылданды.", "not-adopted": "Қабылданбады.", "no-quorum": "Кворум жоқ: ештеңе шешілген жоқ.", inadmissible: "Дауысқа қоюға болмайтын еді: қажетті шарт орындалмаған.", unresolved: "Шешілмеді: сандар немесе заң жауап бермейді." },
@@ -206,7 +206,7 @@ const WORDS = {
       on_list: "избиратели в списках", present: "присутствовавшие выборщики", received: "полученные комиссией бюллетени", issued: "выданные бюллетени", issued_outside: "бюллетени, выданные вне помещения", unused: "погашенные бюллетени", lost: "утраченные бюллетени", unaccounted: "неучтённые бюллетени", in_boxes: "бюллетени, извлечённые из урн", in_mobile_boxes: "бюллетени из переносных урн", invalid: "недействительные бюллетени", blank: "бюллетени без отметок", overvoted: "бюллетени с лишними отметками", valid: "действительные бюллетени", not_counted: "действительные, но не учитываемые бюллетени",
     },
     outcomes: {
-      elected: "{names} побеждают на выборах.", "one-elected": "{names} побеждает на выборах.", leads: "Больше всего голосов: {names}. Никто не избран.", figures: "Это данные только части выборов, сами по себе они ничего не решают.", counting: "Подсчёт не завершён: недостаёт участков.", runoff: "Второй тур: {names}.", "repeat-election": "Повторные выборы.", "not-elected": "Никто не избран.", seats: "Мандаты: {names}.", vacant: "{n} {n|мандат остаётся вакантным|мандата остаются вакантными|мандатов остаются вакантными}.",
+      elected: "{names} побеждают на выборах.", "one-elected": "{names} побеждает на выборах.", leads: "Больше всего голосов: {names}. Никто не избран.", figures: "Это данные только части выборов, сами по себе они ничего не решают.", counting: "Голосов пока нет.", level: "Пока голосов поровну.", leading: "{name} лидирует.", runoff: "Второй тур: {names}.", "repeat-election": "Повторные выборы.", "not-elected": "Никто не избран.", seats: "Мандаты: {names}.", vacant: "{n} {n|мандат остаётся вакантным|мандата остаются вакантными|мандатов остаются вакантными}.",
       "not-distributed": "Мандаты не распределены.", "not-valid": "Признаны несостоявшимися.", adopted: "Решение принято.", "not-adopted": "Решение не принято.", unresolved: "Не решено: закон оставляет вопрос открытым.",
     },
     votes: { quorate: "Кворум есть.", adopted: "Принято.", "not-adopted": "Не принято.", "no-quorum": "Нет кворума: ничего не решено.", inadmissible: "Вопрос нельзя было ставить на голосование: нет необходимого условия.", unresolved: "Не решено: числа или закон не дают ответа." },
@@ -327,7 +327,7 @@ const WORDS = {
       on_list: "voters on the lists", present: "electors present", received: "ballots received", issued: "ballots issued", issued_outside: "ballots issued outside the premises", unused: "unused ballots, cancelled", lost: "lost ballots", unaccounted: "unaccounted ballots", in_boxes: "ballots found in the boxes", in_mobile_boxes: "ballots in the mobile boxes", invalid: "invalid ballots", blank: "ballots without a mark", overvoted: "ballots with too many marks", valid: "valid ballots", not_counted: "valid ballots that are not counted",
     },
     outcomes: {
-      elected: "Elected: {names}.", "one-elected": "{names} is elected.", leads: "Most votes: {names}. Nobody is elected.", figures: "These figures cover only a part of the election and decide nothing by themselves.", counting: "Still counting: stations are missing.", runoff: "Runoff: {names}.", "repeat-election": "Repeat election.", "not-elected": "Nobody is elected.", seats: "Seats: {names}.", vacant: "{n} {n|seat stays|seats stay} vacant.",
+      elected: "Elected: {names}.", "one-elected": "{names} is elected.", leads: "Most votes: {names}. Nobody is elected.", figures: "These figures cover only a part of the election and decide nothing by themselves.", counting: "No votes yet.", level: "Equal votes so far.", leading: "{name} is leading.", runoff: "Runoff: {names}.", "repeat-election": "Repeat election.", "not-elected": "Nobody is elected.", seats: "Seats: {names}.", vacant: "{n} {n|seat stays|seats stay} vacant.",
       "not-distributed": "No seat is distributed.", "not-valid": "Not valid.", adopted: "Adopted.", "not-adopted": "Not adopted.", unresolved: "Not decided: the law leaves the question open.",
     },
     votes: { quorate: "The quorum is there.", adopted: "Adopted.", "not-adopted": "Not adopted.", "no-quorum": "No quorum: nothing was decided.", inadmissible: "The motion could not be put to the vote: a precondition does not hold.", unresolved: "Not decided: the figures or the law give no answer." },
@@ -467,14 +467,23 @@ function tellSubject(record, language) {
 function tellOutcomes(record, language) {
   if (record.format === VOTE_FORMAT) return [{ title: motionName(record.motion, language), outcomes: [{ place: "", text: WORDS[language].votes[record.decision.outcome] }] }];
   return record.election.contests.map((contest, i) => {
-    const progress = progressOf(record, i);
+    const isCounting = countingIn(record, i);
     const outcomes = record.results[i].determinations.map(({ constituency, outcome }) => {
       const place = contest.constituencies.find(c => c.id === constituency);
-      const text = progress?.isIncomplete(constituency) ? WORDS[language].outcomes.counting : tellOutcome(outcome, place, language);
+      const text = isCounting(constituency) ? tellLeader(record.sums[i].constituencies[constituency], place, language) : tellOutcome(outcome, place, language);
       return { place: constituency === "nation" ? "" : named_(place.name, language) || constituency, text };
     });
     return { title: contestTitle(contest, record.election, language), outcomes };
   });
+}
+
+/** Who leads in a constituency whose count goes on. */
+function tellLeader(count, place, language) {
+  const words = WORDS[language].outcomes;
+  const standing = place.options.map((option, index) => ({ option, votes: count?.votes[index] ?? 0 })).filter(({ option }) => option.role !== "against-all");
+  const [first, second] = standing.toSorted((a, b) => b.votes - a.votes);
+  if (!first?.votes) return words.counting;
+  return first.votes === second?.votes ? words.level : fill(words.leading, { name: named_(first.option.name, language) || first.option.id });
 }
 
 /** One outcome in words, by the names of the ballot paper. */

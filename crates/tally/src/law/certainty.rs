@@ -80,32 +80,27 @@ pub fn certainty(
     expected: &[Expected],
     edition: &Edition,
 ) -> Vec<Certainty> {
+    let all_named: Vec<&Expected> = expected.iter().filter(|expected| names_all_missing(expected, sums)).collect();
     let evaluate = |(case, determination): (Case, &Determination)| {
-        let expected = expected.iter().find(|expected| expected.contest == case.contest.id)?;
-        let missing = missing_stations(expected, &case, &determination.constituency)?;
-        constituency_certainty(&case, determination, &missing, edition)
+        let expected = all_named.iter().find(|expected| expected.contest == case.contest.id)?;
+        constituency_certainty(&case, determination, &missing_stations(expected, &determination.constituency)?, edition)
     };
     collect_cases(election, sums, results).into_iter().filter_map(evaluate).collect()
 }
 
-/// Returns the missing stations of a constituency with their voter numbers, largest first. Returns `None` if no station
-/// is missing, or if any missing station or its number of voters is unknown.
-fn missing_stations<'a>(
-    expected: &'a Expected,
-    case: &Case,
-    constituency: &Id,
-) -> Option<Vec<(u64, &'a MissingStation)>> {
-    let counted = case.sums.constituencies.values().try_fold(0_u64, |sum, count| sum.checked_add(count.stations))?;
-    let named = u64::try_from(expected.missing.len()).ok()?;
-    if !expected.regions.is_empty() || expected.stations != counted.checked_add(named) {
-        return None;
-    }
-    let mut missing = Vec::new();
-    for station in &expected.missing {
-        if station.constituency.as_ref()? == constituency {
-            missing.push((station.on_list?, station));
-        }
-    }
+/// Returns `true` if the named missing stations are all that the contest lacks.
+fn names_all_missing(expected: &Expected, sums: &[ContestSums]) -> bool {
+    let counts =
+        sums.iter().filter(|sums| sums.contest == expected.contest).flat_map(|sums| sums.constituencies.values());
+    let all = counts.map(|count| count.stations).try_fold(expected.missing.len() as u64, u64::checked_add);
+    all.is_some() && expected.stations == all
+}
+
+/// Returns the missing stations of a constituency with their voters, largest first. Returns `None` if there are none,
+/// or if a number of voters is unknown.
+fn missing_stations<'a>(expected: &'a Expected, constituency: &Id) -> Option<Vec<(u64, &'a MissingStation)>> {
+    let with_voters = expected.missing_in(constituency)?.iter().map(|station| Some((station.on_list?, station)));
+    let mut missing: Vec<_> = with_voters.collect::<Option<_>>()?;
     missing.sort_by(|(a, a_station), (b, b_station)| b.cmp(a).then_with(|| a_station.cmp(b_station)));
     (!missing.is_empty()).then_some(missing)
 }

@@ -40,7 +40,7 @@ pub(crate) fn check(
             continue;
         }
         findings.extend(missing_stations(scope, contest, election, count, rejected));
-        findings.extend(empty_constituencies(contest, election, count));
+        findings.extend(empty_constituencies(scope, contest, election, count));
         findings.extend(empty_regions(scope, contest, count));
         findings.extend(check_region_count(scope, contest, election, count));
         findings.extend(check_constituency_count(scope, contest, election));
@@ -71,7 +71,9 @@ fn missing_stations(
         register.stations.iter().filter_map(|RegisteredStation { station, place, constituencies, on_list, .. }| {
             // A station with no registered constituency for this contest might not take part in it.
             let constituency = nation.as_ref().or(constituencies[contest].as_ref())?;
-            let takes_part = nation.is_some() || election.contests[contest].constituency(constituency).is_some();
+            let takes_part = nation.is_some()
+                || election.contests[contest].constituency(constituency).is_some()
+                || settings.awaited.contains(constituency);
             if !takes_part || counted.contains(station) || rejected.contains(station) {
                 return None;
             }
@@ -108,15 +110,25 @@ pub(crate) fn regions(stations: &[StationCount]) -> BTreeSet<&Id> {
     regions
 }
 
-fn empty_constituencies(contest: usize, election: &Election, count: &ContestCount) -> Vec<Finding> {
-    election.contests[contest]
-        .constituencies
-        .iter()
-        .filter(|constituency| stations_in(count, &constituency.id).is_empty())
-        .map(|constituency| {
+/// Returns the constituencies of a contest that are awaited and still have no ballot paper.
+pub(crate) fn awaited_constituencies<'s>(
+    scope: &'s Scope,
+    contest: usize,
+    election: &'s Election,
+) -> impl Iterator<Item = &'s Id> {
+    let awaited = scope.settings.contests[contest].awaited.iter();
+    awaited.filter(move |id| election.contests[contest].constituency(id).is_none())
+}
+
+fn empty_constituencies(scope: &Scope, contest: usize, election: &Election, count: &ContestCount) -> Vec<Finding> {
+    let known = election.contests[contest].constituencies.iter().map(|constituency| &constituency.id);
+    known
+        .filter(|id| stations_in(count, id).is_empty())
+        .chain(awaited_constituencies(scope, contest, election))
+        .map(|id| {
             Finding::new(Code::ConstituencyWithoutStations, Severity::Blocking)
                 .about(&count.contest)
-                .with_text("constituency", &constituency.id)
+                .with_text("constituency", id)
         })
         .collect()
 }

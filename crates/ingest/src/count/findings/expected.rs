@@ -10,7 +10,7 @@ use saylau_tally::expected::{Expected, MissingStation, StatedBy};
 use saylau_tally::finding::{Acceptance, Code, Finding, Severity};
 use saylau_tally::text::Id;
 
-use super::completeness::needs_no_vote;
+use super::completeness::{awaited_constituencies, needs_no_vote};
 use crate::count::scope::Scope;
 
 /// Computes each contest's expected and missing stations from the blocking findings. A station is no longer missing
@@ -76,11 +76,16 @@ fn expected_in_contest(
     let regions = open.iter().filter(|finding| finding.code == Code::RegionWithoutStations);
     // The number of stations in a missing part is unknown, so the part is listed like a missing region.
     let parts = open.iter().filter(|finding| finding.code == Code::PartMissing);
+    // So is a constituency that has no ballot paper yet, unless the register names its stations.
+    let is_awaited = open.iter().any(|finding| finding.code == Code::ConstituencyWithoutStations);
+    let is_unlisted = is_awaited && !register_lists_stations(scope, contest);
+    let constituencies = is_unlisted.then(|| awaited_constituencies(scope, contest, election)).into_iter().flatten();
     let regions: Vec<Id> = regions
         .filter_map(|finding| finding.text("region"))
         .filter_map(|region| election.regions.iter().find(|listed| listed.id.as_str() == region))
         .map(|region| region.id.clone())
         .chain(parts.filter_map(|finding| Id::new(finding.text("part")?).ok()))
+        .chain(constituencies.cloned())
         .collect();
     let total = (count.stations.len() + missing.len()) as u64;
     let mut reported = None;

@@ -14,6 +14,7 @@ use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::election::Contest;
 use saylau_tally::text::Id;
 
+use super::outstanding::Awaited;
 use crate::contests::all_papers;
 use crate::names::{area_key, quoted_names};
 use crate::options::request::Request;
@@ -50,6 +51,11 @@ impl VoterCounts {
 pub(super) fn name_suffix(station: &StationCount, parts: usize) -> &str {
     let name = station.station.as_str();
     name.rmatch_indices('/').nth(parts - 1).map_or(name, |(index, _)| &name[index + 1..])
+}
+
+/// Joins the cells in `columns` into the name of a place.
+pub(super) fn place_name(row: &[String], columns: &[usize]) -> String {
+    columns.iter().map(|index| row[*index].as_str()).collect::<Vec<_>>().join("/")
 }
 
 impl VoterTable {
@@ -197,7 +203,7 @@ impl VoterTable {
         columns: &[usize],
         stations: impl Iterator<Item = &'s StationCount>,
         contests: &[Contest],
-        area: Option<usize>,
+        (area, awaited): (Option<usize>, &Awaited),
     ) -> bool {
         let listed = self.sums_by(columns);
         let names: BTreeSet<_> =
@@ -205,7 +211,7 @@ impl VoterTable {
         let is_spelt = |(name, part): &(&str, &str)| listed.get(&area_key(part)).is_none_or(|(spelt, _)| spelt == name);
         let areas: BTreeSet<&str> = all_papers(contests).map(|paper| paper.id.as_str()).collect();
         let is_placed = match area {
-            Some(index) => self.rows().all(|row| areas.contains(row[index].as_str())),
+            Some(index) => self.rows().all(|row| areas.contains(row[index].as_str()) || awaited.covers(row)),
             None => areas == BTreeSet::from([Id::nation().as_str()]) || listed.len() == names.len(),
         };
         self.present.is_none() && is_placed && names.iter().all(is_spelt) && !self.source.has_signatures
@@ -253,7 +259,7 @@ impl VoterTable {
     pub(super) fn sums_by(&self, columns: &[usize]) -> BTreeMap<String, (String, VoterCounts)> {
         let mut sums: BTreeMap<String, (String, VoterCounts)> = BTreeMap::new();
         for row in self.rows() {
-            let name = columns.iter().map(|index| row[*index].as_str()).collect::<Vec<_>>().join("/");
+            let name = place_name(row, columns);
             let figures = self.figures(row);
             sums.entry(area_key(&name)).and_modify(|(_, sum)| *sum = sum.plus(figures)).or_insert((name, figures));
         }
