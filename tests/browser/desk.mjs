@@ -109,6 +109,13 @@ async function person(address, code) {
     async picture(name) {
       if (PICTURES) writeFileSync(join(PICTURES, `${name}.png`), await page.picture());
     },
+    /** Takes a picture at the width of a phone. */
+    async narrowPicture(name) {
+      if (!PICTURES) return;
+      await page.size(390, 800);
+      await self.picture(`${name}-390`);
+      await page.size(1280, 800);
+    },
     print: async () => Buffer.from((await page.ask("Page.printToPDF", { preferCSSPageSize: true })).data, "base64"),
     board: () => self.press("Табло"),
     escape: () => page.key("Escape", "Escape", { windowsVirtualKeyCode: 27 }),
@@ -184,6 +191,15 @@ const sign = async (reader, names) => {
     const signed = spawnSync("sh", ["-c", line], { encoding: "utf8" });
     expect(signed.status === 0, `${line}:\n${signed.stdout}${signed.stderr}`);
   }
+};
+/** Submits a wrong code. The form comes back open, with its reason, the message and the focus. */
+const mistype = async (user, action, reason) => {
+  await user.field("slip", "0000-0000-0000");
+  await user.go();
+  const [form, name, kept, text] = await user.value("(({ form, name }) => [form?.getAttribute('action'), name, form?.elements.reason?.value, form?.innerText])(document.activeElement)");
+  expect(form === action && name === "slip", `after a wrong code the focus is in ${form} ${name}, not in the code box of ${action}`);
+  expect(kept === reason && text.includes("Введите код с вашего листка"), `${action} comes back with the reason ${kept} and says ${text}`);
+  await user.narrowPicture(`wrong-code-${action.slice(1)}`);
 };
 /** The slips of everybody else, the secretary's first. */
 const slips = async chair => {
@@ -505,8 +521,10 @@ try {
   await chair.tab("element.matches('summary')");
   await chair.enter();
   await chair.field("reason", "Нет акта");
-  await chair.field("slip", code);
-  await chair.press("Отклонить");
+  await mistype(chair, "/reject", "Нет акта");
+  expect(await chair.value("[...document.querySelectorAll('[name=slip]')].filter(box => box.checkVisibility()).length") === 1, "no other code box is in view");
+  await chair.write(code);
+  await chair.go();
   await propose(chair, "403");
   await secretary.press("Исправление");
   await secretary.pictures("corrections");
@@ -537,6 +555,8 @@ try {
   await chair.press("Завершение");
   page = await chair.text();
   expect(page.includes("Берикова. Недействительно") && !page.includes("Вали. Недействительно"), `only the first lot is void: ${page}`);
+  await chair.field("reason", "Решение суда");
+  await mistype(chair, "/reopen", "Решение суда");
   console.log("two ties: typed again, settled by a lot and a ruling, and corrected");
 } finally {
   program.kill("SIGKILL");

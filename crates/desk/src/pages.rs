@@ -64,6 +64,11 @@ impl Frame<'_> {
         })
     }
 
+    /// Returns `true` if the page answers a form with this `action`, which was rejected or restored.
+    fn answers(&self, action: &str) -> bool {
+        self.path == action && self.notice.is_some()
+    }
+
     /// Returns the navigation links for the user's role.
     fn links(&self) -> Vec<(&'static str, String)> {
         let role = self.person.map_or(Role::Typist, |person| person.role);
@@ -106,6 +111,12 @@ impl Fields {
     /// Returns `true` if a field with this name has this value.
     pub fn contains(&self, name: &str, value: &str) -> bool {
         self.all(name).any(|known| known == value)
+    }
+
+    /// Returns these fields if they belong to the form being rendered, and no fields otherwise.
+    fn only_if(&self, is_own: bool) -> &Self {
+        static EMPTY: Fields = Fields(Vec::new());
+        if is_own { self } else { &EMPTY }
     }
 }
 

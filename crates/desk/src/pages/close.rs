@@ -219,7 +219,10 @@ impl<'a> Close<'a> {
                 code: finding.code.clone(),
                 message: message(finding),
                 request_id: next_id(),
-                open: typed.get("code") == finding.code && typed.get("station") == sheet.station.as_str(),
+                open: frame.answers("/accept")
+                    && typed.get("code") == finding.code
+                    && typed.get("station") == sheet.station.as_str()
+                    && typed.get("contest") == sheet.contest.as_str(),
                 station: sheet.station,
                 contest_id: sheet.contest,
             })

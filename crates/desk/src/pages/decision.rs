@@ -55,11 +55,10 @@ impl DecisionForm {
 
     /// Returns `rejected` if it was submitted from this form, and no fields otherwise.
     pub(super) fn entered<'a>(&self, rejected: &'a Fields) -> &'a Fields {
-        static EMPTY: Fields = Fields(Vec::new());
         let is_this = rejected.contains("contest", self.contest.as_str())
             && rejected.contains("constituency", self.constituency.as_str())
             && rejected.contains("question", self.kind.name())
             && rejected.all("among").eq(self.options.iter().map(|(id, _)| id.as_str()));
-        if is_this { rejected } else { &EMPTY }
+        rejected.only_if(is_this)
     }
 }
