@@ -204,6 +204,7 @@ const mistype = async (user, action, reason) => {
 /** The slips of everybody else, the secretary's first. */
 const slips = async chair => {
   await chair.press("Люди");
+  await chair.field("slip", code);
   await chair.press("Листки для всех");
   const shown = async () => (await chair.text()).match(/[0-9A-Z]{4}-[0-9A-Z]{4}-[0-9A-Z]{4}/g);
   const codes = await shown();
@@ -454,9 +455,33 @@ try {
   says(await secretary.text(), "Табло", "Итоги по нынешним числам не подведены");
   expect(secretary.messages.length === 0, `the protocol before a result is an error: ${secretary.messages}`);
 
+  // The typist loses her slip while she types. The new code needs the chair's, and her input outlasts it.
+  await secretary.receive("002");
+  await typist.board();
+  await typist.write("002");
+  await typist.go();
+  await chair.press("Люди");
+  await chair.value("document.querySelector('[name=person]').value = '3'");
+  await chair.tab("element.name === 'person'");
+  await mistype(chair, "/slips", null);
+  await chair.write(code);
+  await chair.go();
+  const newCode = await chair.value("document.querySelector('.code').textContent");
+  for (const figure of ["400", "400", "84", "316", "84", "2", "41"]) {
+    await typist.write(figure);
+    await typist.enter();
+  }
+  await typist.write("41");
+  await typist.go();
+  says(await typist.text(), "Введённое не пропало");
+  await typist.write(newCode);
+  await typist.go();
+  const restored = await typist.value("[...document.querySelectorAll('input[inputmode]')].map(line => line.value).join()");
+  expect(restored === "400,400,84,316,84,2,41,41", `after the new code the form has ${restored}`);
+
   // Three people read one line in three ways.
   const ties = [["001", { Ахметов: 40, Берикова: 40, invalid: 3 }], ["002", { Вали: 41, Галиева: 41 }]];
-  for (const [station] of ties) await secretary.receive(station);
+  await secretary.receive("001");
   for (const [at, reader] of [secretary, chair, typist].entries()) await reader.type("001", { ...ties[0][1], on_list: 401 + at });
   const retype = ["заново ввести двое", "три человека по-разному ввели строки: Избирател"];
   says(await typist.text(), "001", ...retype);

@@ -141,6 +141,8 @@ pub struct People<'a> {
     pub frame: Frame<'a>,
     /// The form's request ID.
     pub request_id: String,
+    /// The fields of a rejected or restored form.
+    pub typed: &'a Fields,
     /// All users.
     pub people: Vec<PersonRow>,
     /// The slips that were just issued, with their codes.

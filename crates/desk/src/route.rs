@@ -188,16 +188,16 @@ impl Form {
             Self::Receive | Self::Type | Self::SaveDraft => Permission::Role(Role::Typist),
             Self::SendBack | Self::Correct | Self::Withdraw => Permission::Role(Role::Secretary),
             Self::Confirm | Self::Reject => Permission::WithCode(Role::Secretary),
-            Self::Setup
-            | Self::AddPerson
-            | Self::Slips
-            | Self::AddStations
-            | Self::RemoveStation
-            | Self::Certify
-            | Self::Sign => Permission::Role(Role::Chair),
-            Self::Accept | Self::AcceptFinding | Self::AcceptMissing | Self::Close | Self::Reopen | Self::Decide => {
-                Permission::WithCode(Role::Chair)
+            Self::Setup | Self::AddPerson | Self::AddStations | Self::RemoveStation | Self::Certify | Self::Sign => {
+                Permission::Role(Role::Chair)
             }
+            Self::Slips
+            | Self::Accept
+            | Self::AcceptFinding
+            | Self::AcceptMissing
+            | Self::Close
+            | Self::Reopen
+            | Self::Decide => Permission::WithCode(Role::Chair),
         }
     }
 

@@ -62,7 +62,8 @@ impl Browser {
 
     /// Issues new codes to the person with this ID, or to everybody if it is empty.
     pub(crate) fn issue_codes(&mut self, person: &str) -> Vec<String> {
-        let issued = self.post("/slips", &[("person", person)]);
+        let code = self.code.clone();
+        let issued = self.post("/slips", &[("person", person), ("slip", &code)]);
         self.get(issued.header("Location")).codes()
     }
 

@@ -4,7 +4,7 @@ use saylau_testing::Like;
 
 use crate::Desk;
 use crate::browser::Browser;
-use crate::end_to_end::set_up;
+use crate::end_to_end::{receive, set_up};
 
 fn is_signed_in(browser: &mut Browser) -> bool {
     !browser.get("/").body.contains("action=\"/enter\"")
@@ -28,7 +28,7 @@ fn new_codes_for_everybody_keep_only_the_issuing_session() {
     let folder = tempfile::tempdir().unwrap();
     let desk = Desk::start(folder.path(), "0");
     let (mut others, mut chair) = (set_up(&desk), desk.browser(&desk.code));
-    chair.post("/slips", &[]);
+    chair.issue_codes("");
     assert_eq!(others.each_mut().map(is_signed_in), [false; 3]);
     assert!(is_signed_in(&mut chair));
 }
@@ -69,6 +69,42 @@ fn slips_survive_a_reload_and_are_shown_only_to_their_issuer() {
 fn sign_in_page_does_not_echo_a_submitted_code() {
     let folder = tempfile::tempdir().unwrap();
     let desk = Desk::start(folder.path(), "0");
-    let page = Browser::new(&desk.host).post("/reopen", &[("reason", "a recount"), ("slip", &desk.code)]).body;
+    let [mut chair, ..] = set_up(&desk);
+    desk.browser(&desk.code).issue_codes("");
+    let page = chair.post("/reopen", &[("reason", "a recount"), ("slip", &desk.code)]).body;
     assert!(page.contains("a recount") && !page.contains(&desk.code), "{page}");
+}
+
+#[test]
+fn new_codes_need_the_code_of_the_chair() {
+    let folder = tempfile::tempdir().unwrap();
+    let desk = Desk::start(folder.path(), "0");
+    let [mut chair, secretary, mut typist] = set_up(&desk);
+    for (person, code) in [("3", ""), ("", secretary.code.as_str())] {
+        let page = chair.post("/slips", &[("person", person), ("slip", code)]);
+        assert!(page.status == 422 && page.body.contains_like("@desk-error-wrong-code()"), "{page:?}");
+    }
+    assert!(is_signed_in(&mut typist));
+}
+
+#[test]
+fn input_is_restored_after_a_new_code_and_only_for_its_author() {
+    let folder = tempfile::tempdir().unwrap();
+    let desk = Desk::start(folder.path(), "0");
+    let [mut chair, mut secretary, typist] = set_up(&desk);
+    receive(&mut secretary, "001");
+    let code = chair.issue_codes("2").remove(0);
+    let form = [("station", "001"), ("contest", "maslikhat"), ("reason", "a recount")];
+    for action in ["/receive", "/send-back"] {
+        for (code, is_author) in [(&code, true), (&typist.code, false)] {
+            let mut browser = Browser { cookie: secretary.cookie.clone(), ..Browser::new(&desk.host) };
+            let locked = browser.post(action, &form);
+            assert!(locked.body.contains_like("@desk-sign-in-kept()"), "{locked:?}");
+            let page = browser.send(&locked, "/enter", &[("code", code)]);
+            assert_eq!(page.body.contains("name=\"reason\" value=\"a recount\""), is_author, "{action}: {page:?}");
+        }
+    }
+    // After signing out there is no author, so nothing is promised.
+    secretary.post("/leave", &[]);
+    assert!(!secretary.post("/receive", &form).body.contains_like("@desk-sign-in-kept()"));
 }

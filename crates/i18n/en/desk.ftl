@@ -278,6 +278,7 @@ desk-signed = signed
 desk-slip = Sent back to the station:
 desk-slip-causes = Recounted ☐  Miscopied ☐
 desk-slip-chair = Chair of the station's commission
+desk-slip-for = Who gets a new code
 desk-slip-new = New code
 desk-slip-print = Print this page and hand it over with the paper.
 desk-slips-all = Slips for everybody

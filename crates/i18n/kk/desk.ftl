@@ -263,6 +263,7 @@ desk-signed = қол қойды
 desk-slip = Учаскеге қайтарылды:
 desk-slip-causes = Қайта саналды ☐  Қате көшірілген ☐
 desk-slip-chair = Учаске комиссиясының төрағасы
+desk-slip-for = Жаңа код кімге беріледі
 desk-slip-new = Жаңа код
 desk-slip-print = Осы бетті басып шығарып, хаттамамен бірге беріңіз.
 desk-slips-all = Барлығына парақша беру

@@ -20,6 +20,8 @@ pub struct SheetPage<'a> {
     state: String,
     sent_back: Option<String>,
     may_send_back: bool,
+    /// The reason in a rejected or restored form.
+    reason: &'a str,
     findings: Vec<String>,
     lines: Vec<(String, u64)>,
     /// The time of rendering, for the printed slip.
@@ -61,10 +63,17 @@ impl<'a> SheetPage<'a> {
             state: words.status(night, sheet),
             sent_back: paper.and_then(|paper| paper.sent_back.clone()),
             may_send_back: !night.is_closed() && state != State::Awaited,
+            reason: "",
             findings: words.anomalies(&anomalies, night),
             lines,
             made: now.strftime("%Y-%m-%d %H:%M").to_string(),
             frame,
         })
+    }
+
+    /// Fills in the reason for sending the paper back.
+    #[must_use]
+    pub fn with_reason(self, reason: &'a str) -> Self {
+        Self { reason, ..self }
     }
 }

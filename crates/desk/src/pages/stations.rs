@@ -3,7 +3,7 @@
 use askama::Template;
 use saylau_i18n::tr;
 
-use super::Frame;
+use super::{Fields, Frame};
 use crate::night::{Definition, ElectionNight, Station};
 
 /// The page for adding and removing stations.
@@ -13,8 +13,8 @@ pub struct Stations<'a> {
     frame: Frame<'a>,
     request_id: String,
     second_request_id: String,
-    /// The rejected input.
-    typed: String,
+    /// The fields of a rejected or restored form.
+    typed: &'a Fields,
     errors: Vec<String>,
     closed: bool,
     /// The added stations that have no papers and can be removed.
@@ -26,7 +26,7 @@ impl<'a> Stations<'a> {
     pub fn new(
         frame: Frame<'a>,
         night: &'a ElectionNight,
-        typed: &str,
+        typed: &'a Fields,
         errors: Vec<String>,
         next_id: impl Fn() -> String,
     ) -> Self {
@@ -34,7 +34,7 @@ impl<'a> Stations<'a> {
         Self {
             request_id: next_id(),
             second_request_id: next_id(),
-            typed: typed.to_owned(),
+            typed,
             errors,
             closed: night.is_closed(),
             added: added.filter(|station| !night.has_papers_from(&station.id)).collect(),

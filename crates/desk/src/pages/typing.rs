@@ -17,6 +17,8 @@ pub struct Receive<'a> {
     voters: String,
     sheets: Vec<ContestCheckbox>,
     has_received: bool,
+    /// The reason in a rejected or restored form.
+    reason: &'a str,
 }
 
 /// The checkbox for one contest's protocol.
@@ -24,11 +26,27 @@ struct ContestCheckbox {
     id: Id,
     title: String,
     is_expected: bool,
+    /// Whether it was ticked in a rejected or restored form.
+    was_ticked: Option<bool>,
+}
+
+impl ContestCheckbox {
+    /// Returns `true` if it is ticked, as one of `all` checkboxes.
+    fn is_ticked(&self, all: usize) -> bool {
+        self.was_ticked.unwrap_or(self.is_expected || all == 1)
+    }
 }
 
 impl<'a> Receive<'a> {
-    /// Creates the page for a station or, without one, the form that asks for its number.
-    pub fn new(frame: Frame<'a>, night: &'a ElectionNight, station: Option<&'a Station>, request_id: String) -> Self {
+    /// Creates the page for a station or, without one, the form that asks for its number. `typed` is a rejected
+    /// or restored form.
+    pub fn new(
+        frame: Frame<'a>,
+        night: &'a ElectionNight,
+        station: Option<&'a Station>,
+        typed: &'a Fields,
+        request_id: String,
+    ) -> Self {
         let words = frame.words;
         let mut sheets: Vec<ContestCheckbox> = Vec::new();
         if let Some((station, definition)) = station.zip(night.definition()) {
@@ -36,6 +54,7 @@ impl<'a> Receive<'a> {
                 id: contest.id.clone(),
                 title: contest.title.get(words.language()).to_owned(),
                 is_expected: night.state(&SheetId::new(&station.id, &contest.id)).awaits_paper(),
+                was_ticked: typed.has("contest").then(|| typed.contains("contest", contest.id.as_str())),
             }));
         }
         Self {
@@ -43,6 +62,7 @@ impl<'a> Receive<'a> {
             station,
             voters: station.and_then(|station| words.voters(station)).unwrap_or_default(),
             has_received: sheets.iter().any(|sheet| !sheet.is_expected),
+            reason: typed.get("reason"),
             sheets,
             frame,
         }

@@ -131,7 +131,15 @@ fn sign_in_page(desk: &Desk, request: &Request, words: &Words, notice: Option<St
     let notice = notice.map(|text| Notice { text, is_error: true });
     let frame = frame(desk, request, words, None, notice);
     let status = if request.post { 403 } else { 200 };
-    Ok(Response { status, ..html(&SignIn { frame, kept: kept(request) })? })
+    // Without a known author, the form could never be restored.
+    let kept = last_user(desk, request)?.and_then(|_| kept(request));
+    Ok(Response { status, ..html(&SignIn { frame, kept })? })
+}
+
+/// Returns the owner of the request's session, even if it is locked.
+fn last_user(desk: &Desk, request: &Request) -> Result<Option<String>, Failure> {
+    let found = session(desk, request).map_or(Ok(None), |digest| desk.store.session(&digest))?;
+    Ok(found.map(|(owner, _)| owner))
 }
 
 /// Returns the form to restore after signing in: the one just submitted, or the one in the sign-in page's hidden
@@ -171,8 +179,7 @@ fn sign_in(desk: &mut Desk, request: &Request, words: &Words) -> Result<Response
     };
     let cookie = start_session(desk, person.id.as_str())?;
     // Restore a form only for the person who filled it in.
-    let before = session(desk, request).map_or(Ok(None), |before| desk.store.session(&before))?;
-    let is_same_person = before.is_some_and(|(before, _)| before == person.id.as_str());
+    let is_same_person = last_user(desk, request)?.is_some_and(|before| before == person.id.as_str());
     let kept_form = if is_same_person { kept(request) } else { None };
     let Some((path, form)) = kept_form else {
         return Ok(Response::redirect("/").with_cookie(&desk.cookie, &cookie));

@@ -266,9 +266,10 @@ impl Store {
         Ok(())
     }
 
-    /// Sets the digest of a person's code. Ends all their sessions except `keep_session`.
+    /// Sets the digest of a person's code. Locks all their sessions except `keep_session`. A locked
+    /// session keeps its owner, so that their input can be restored once they sign in with the new code.
     pub(super) fn set_code(&self, person: &Id, digest: &str, keep_session: Option<&str>) -> Result<(), StoreError> {
-        let sessions = "DELETE FROM session WHERE person = ?1 AND cookie IS NOT ?2";
+        let sessions = "UPDATE session SET used = 0 WHERE person = ?1 AND cookie IS NOT ?2";
         self.db.execute(sessions, params![person.as_str(), keep_session])?;
         self.db.execute("DELETE FROM account WHERE person = ?1", [person.as_str()])?;
         self.db.execute("INSERT INTO account VALUES (?1, ?2)", [digest, person.as_str()])?;

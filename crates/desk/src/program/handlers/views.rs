@@ -55,13 +55,13 @@ fn try_page(ctx: &Context, page: Page) -> Result<Response, Failure> {
         }
         Page::Receive => {
             let (station, frame) = requested_station(ctx)?;
-            html(&Receive::new(frame, night, station, new_secret()?))
+            html(&Receive::new(frame, night, station, ctx.fields, new_secret()?))
         }
         Page::Type => typing(ctx),
         Page::Sheet => {
             let sheet = sheet(ctx.fields)?;
             let page = SheetPage::new(ctx.frame(), night, &sheet, new_secret()?, ctx.desk.store.now()?);
-            html(&page.ok_or(Error::UnknownSheet)?)
+            html(&page.ok_or(Error::UnknownSheet)?.with_reason(ctx.fields.get("reason")))
         }
         Page::Setup if !night.has_papers() => setup(ctx, Vec::new()),
         Page::Setup => Err(Error::AlreadySetUp.into()),
@@ -126,7 +126,7 @@ pub(super) fn setup(ctx: &Context, errors: Vec<String>) -> Result<Response, Fail
 
 /// Renders the Stations page with the errors in the submitted stations.
 pub(super) fn stations(ctx: &Context, errors: Vec<String>) -> Result<Response, Failure> {
-    html(&Stations::new(ctx.frame(), &ctx.desk.night, ctx.fields.get("stations"), errors, request_ids()?))
+    html(&Stations::new(ctx.frame(), &ctx.desk.night, ctx.fields, errors, request_ids()?))
 }
 
 fn board(ctx: &Context) -> Result<Response, Failure> {
@@ -237,6 +237,7 @@ fn people(ctx: &Context, slips: &[(Person, String)]) -> Result<Response, Failure
     html(&People {
         frame: ctx.frame(),
         request_id: new_secret()?,
+        typed: ctx.fields,
         people: people.collect(),
         slips: slips.iter().map(|(person, code)| (PersonRow::new(person, ctx.words), code.clone())).collect(),
         address: ctx.desk.address.clone(),
