@@ -580,8 +580,24 @@ try {
   await chair.press("Завершение");
   page = await chair.text();
   expect(page.includes("Берикова. Недействительно") && !page.includes("Вали. Недействительно"), `only the first lot is void: ${page}`);
+
+  // A new protocol arrives while a correction to the old one is pending.
+  await propose(secretary, "404");
   await chair.field("reason", "Решение суда");
   await mistype(chair, "/reopen", "Решение суда");
+  await chair.write(code);
+  await chair.go();
+  await typist.press("Приём");
+  await typist.write("002");
+  await typist.go();
+  says(await typist.text(), "Исправление к этому протоколу ожидает решения");
+  await typist.narrowPicture("correction-at-stake");
+  await typist.field("reason", "Пересчёт");
+  await typist.go();
+  await secretary.press("Исправление");
+  says(await secretary.text(), "404", "Утратило силу без решения");
+  await chair.press("Завершение");
+  says(await chair.text(), "403 → 404» утратило силу без решения");
   console.log("two ties: typed again, settled by a lot and a ruling, and corrected");
 } finally {
   program.kill("SIGKILL");

@@ -5,9 +5,10 @@ use std::fs;
 use saylau_testing::Like;
 
 use crate::Desk;
+use crate::end_to_end::receive;
 use crate::lot::assert_results_verify;
 use crate::replacement::first_result;
-use crate::scenarios::set_up_small;
+use crate::scenarios::{CONSISTENT, close_and_certify, enter_protocol, set_up_small};
 use crate::signing::propose;
 
 #[test]
@@ -68,5 +69,33 @@ fn missing_documents_are_explained() {
             page.status == 200 && page.body.contains_like(message) && page.body.contains("<nav>"),
             "{path}: {page:?}"
         );
+    }
+}
+
+#[test]
+fn new_paper_ends_a_pending_correction_visibly() {
+    for (path, action) in [("/receive?station=1", "/receive"), ("/sheet?station=1&contest=maslikhat", "/send-back")] {
+        let folder = tempfile::tempdir().unwrap();
+        let desk = Desk::start(folder.path(), "0");
+        let [mut chair, mut secretary] = first_result(&desk, &["1", "2"]);
+        propose(&mut secretary, "1", "on_list", "201");
+        let stale = chair.get("/correct");
+        assert_eq!(chair.post("/reopen", &[("reason", "a recount"), ("slip", &desk.code)]).status, 303);
+        let page = secretary.get(path);
+        assert!(page.body.contains_like("@desk-correction-at-stake()"), "{page:?}");
+        assert_eq!(secretary.send(&page, action, &[("contest", "maslikhat"), ("reason", "recounted")]).status, 303);
+        assert!(secretary.get("/correct").body.contains_like("@desk-superseded()"), "{action}");
+        let warning = "@desk-close-superseded(old=200, new=201)";
+        assert!(chair.get("/close").body.contains_like(warning), "{action}");
+
+        if action == "/send-back" {
+            receive(&mut secretary, "1");
+        }
+        for user in [&mut chair, &mut secretary] {
+            enter_protocol(user, "1", &CONSISTENT);
+        }
+        close_and_certify(&mut chair);
+        assert!(!chair.get("/close").body.contains_like(warning));
+        assert!(chair.send(&stale, "/confirm", &[]).body.contains_like("@desk-error-stale-correction()"));
     }
 }

@@ -63,6 +63,7 @@ desk-close-pending-corrections = { $count } { $count-plural ->
     [one] correction is
    *[other] corrections are
 } pending.
+desk-close-superseded = The correction “{ $line }: { $old } → { $new }” ended without a decision, because the protocol was replaced or sent back.
 desk-close-warnings = Warnings
 desk-close-warnings-help = Check the papers before you certify. After that, the figures are public.
 desk-close-without = Why the commission decides without them
@@ -75,6 +76,7 @@ desk-correct-later = Corrections are made after the result is certified. Until t
 desk-correct-line = Line and current figure
 desk-correct-new = Correct figure
 desk-correct-reason = Reason and supporting document
+desk-correction-at-stake = A correction to this protocol is pending. It ends if the protocol is replaced or sent back.
 desk-count = Count
 desk-count-can-change = The remaining voters ({ $voters }) can still change the outcome.
 desk-count-cannot-change = The remaining registered voters ({ $voters }) cannot change the outcome.
@@ -296,6 +298,7 @@ desk-stations-add = Add stations
 desk-stations-remove = Remove an added station
 desk-stations-remove-button = Remove
 desk-stations-remove-help = Stations entered at setup cannot be removed. If one does not report, the commission decides under Close.
+desk-superseded = Ended without a decision: the protocol was replaced or sent back
 desk-to-confirm = The chair must confirm it
 desk-to-confirm-secretary = The secretary must confirm it
 desk-voters = { $voters } { $voters-plural ->

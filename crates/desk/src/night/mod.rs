@@ -80,6 +80,8 @@ pub enum Status {
     Rejected(String),
     /// Its proposer withdrew it.
     Withdrawn,
+    /// Its paper was replaced or sent back while it was pending. It would have corrected the result with this number.
+    Superseded(usize),
 }
 
 impl Proposal {
@@ -186,6 +188,11 @@ impl ElectionNight {
     /// Returns all proposed corrections, oldest first.
     pub fn corrections(&self) -> &[Proposal] {
         &self.corrections
+    }
+
+    /// Returns `true` if a correction to this sheet is pending.
+    pub fn has_pending_correction(&self, sheet: &SheetId) -> bool {
+        self.corrections.iter().any(|proposal| proposal.is_pending() && proposal.correction.sheet == *sheet)
     }
 
     /// Returns `true` if the sheet needs an entry and this person has not typed it yet.
@@ -426,11 +433,17 @@ impl ElectionNight {
         self.replaces = self.records.last().cloned();
     }
 
-    /// Discards the acceptances and corrections of a sheet, because they do not apply to its next paper.
+    /// Discards the acceptances and confirmed corrections of a sheet and ends the pending ones, because they do not apply
+    /// to its next paper.
     fn reset_sheet(&mut self, sheet: &SheetId) {
         let SheetId { station, contest } = sheet;
         self.accepted.retain(|one| (one.station.as_ref(), one.contest.as_ref()) != (Some(station), Some(contest)));
-        self.corrections.retain(|proposal| proposal.correction.sheet != *sheet);
+        self.corrections.retain(|proposal| proposal.correction.sheet != *sheet || !proposal.is_confirmed());
+        for proposal in &mut self.corrections {
+            if proposal.correction.sheet == *sheet && proposal.is_pending() {
+                proposal.status = Status::Superseded(self.records.len());
+            }
+        }
     }
 
     /// Returns a person's name, or the ID if the person is unknown.

@@ -10,7 +10,7 @@ use super::correct::ProposalView;
 use super::count::Count;
 use super::decision::{DecisionForm, Matter};
 use super::{Fields, Frame, SheetRow, query, station_note, title};
-use crate::night::{Anomaly, ElectionNight, MISSING, SheetId, State};
+use crate::night::{Anomaly, ElectionNight, MISSING, SheetId, State, Status};
 use crate::words::Words;
 
 /// The longest list of missing protocols that is expanded by default.
@@ -182,6 +182,15 @@ fn missing(night: &ElectionNight, typed: &Fields, words: &Words) -> Vec<Missing>
     sheets.iter().map(row).collect()
 }
 
+/// Returns a warning for each correction to the last result that ended without a decision.
+fn superseded(night: &ElectionNight, words: &Words) -> impl Iterator<Item = WarningRow> {
+    let ended = night.corrections().iter().filter(|one| one.status == Status::Superseded(night.records().len()));
+    ended.map(|proposal| {
+        let ProposalView { line, old, new, .. } = ProposalView::new(proposal, night, words);
+        WarningRow::new(Some(&proposal.correction.sheet), tr!(words, "desk-close-superseded", line, old, new))
+    })
+}
+
 /// What stands between the desk and its result.
 pub struct Progress {
     /// The warnings that the chair must see.
@@ -255,7 +264,7 @@ impl<'a> Close<'a> {
             pending_corrections: pending_corrections.map(|found| ProposalView::new(found, night, words)).collect(),
             obstacles: obstacles.collect(),
             accepted: accepted.collect(),
-            anomalies: unusual.chain(warnings).collect(),
+            anomalies: superseded(night, words).chain(unusual).chain(warnings).collect(),
             closed: night.is_closed(),
             certified: night.is_certified(),
             signable: night.check_signable().is_ok(),

@@ -105,6 +105,7 @@ impl<'a> Correct<'a> {
                 Status::Confirmed(..) => tr!(words, "desk-confirmed"),
                 Status::Rejected(reason) => tr!(words, "desk-rejected", reason),
                 Status::Withdrawn => tr!(words, "desk-withdrawn"),
+                Status::Superseded(_) => tr!(words, "desk-superseded"),
             },
             may_review: proposal.is_pending() && night.check_reviewer(person, proposal).is_ok(),
             may_withdraw: proposal.is_pending() && proposal.by == person.id,

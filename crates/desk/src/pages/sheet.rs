@@ -20,6 +20,7 @@ pub struct SheetPage<'a> {
     state: String,
     sent_back: Option<String>,
     may_send_back: bool,
+    has_pending_correction: bool,
     /// The reason in a rejected or restored form.
     reason: &'a str,
     findings: Vec<String>,
@@ -63,6 +64,7 @@ impl<'a> SheetPage<'a> {
             state: words.status(night, sheet),
             sent_back: paper.and_then(|paper| paper.sent_back.clone()),
             may_send_back: !night.is_closed() && state != State::Awaited,
+            has_pending_correction: night.has_pending_correction(sheet),
             reason: "",
             findings: words.anomalies(&anomalies, night),
             lines,

@@ -26,6 +26,7 @@ struct ContestCheckbox {
     id: Id,
     title: String,
     is_expected: bool,
+    has_pending_correction: bool,
     /// Whether it was ticked in a rejected or restored form.
     was_ticked: Option<bool>,
 }
@@ -54,6 +55,7 @@ impl<'a> Receive<'a> {
                 id: contest.id.clone(),
                 title: contest.title.get(words.language()).to_owned(),
                 is_expected: night.state(&SheetId::new(&station.id, &contest.id)).awaits_paper(),
+                has_pending_correction: night.has_pending_correction(&SheetId::new(&station.id, &contest.id)),
                 was_ticked: typed.has("contest").then(|| typed.contains("contest", contest.id.as_str())),
             }));
         }
