@@ -599,6 +599,42 @@ try {
   await chair.press("Завершение");
   says(await chair.text(), "403 → 404» утратило силу без решения");
   console.log("two ties: typed again, settled by a lot and a ruling, and corrected");
+
+  // A third evening, with look-alike names, and a station to which nobody came.
+  for (const { browser } of people.splice(0)) await browser.close();
+  await kill(program);
+  ({ program, address, code } = await start(join(work, "doubts")));
+  chair = await come(code);
+  await chair.field("title", "Выборы президента");
+  await chair.value("document.querySelector('[name=date]').value = '2026-12-20', document.querySelector('[name=kind1]').value = 'president'");
+  await chair.field("ballot1", "Қ. Ахметов\nК. Ахметов\nБерикова");
+  await chair.field("stations", "001; Школа; 400\n1; Клуб; 400");
+  await chair.field("chair", "Айгуль Серикова");
+  await chair.field("secretary", "Болат Нурланов");
+  await chair.field("typists", "Елена Ким\nДанияр Омаров");
+  await chair.press("Далее");
+  says(await chair.text(), "“001”, “1”", "они разные", "«Қ. Ахметов» и «К. Ахметов»", "они разные");
+  await chair.narrowPicture("look-alike");
+  expect(!await chair.value("document.querySelector('main form').checkValidity()"), "the setup does not start without the answers");
+  await chair.value("document.querySelectorAll('[name=answered]').forEach(box => box.click())");
+  await chair.press("Начать");
+  secretary = await come((await slips(chair))[0]);
+  for (const station of ["001", "1"]) await secretary.receive(station);
+  for (const reader of [secretary, chair]) {
+    await reader.type("001", { "Қ. Ахметов": 41, "К. Ахметов": 35, Берикова: 25 });
+    await reader.type("1", { issued: 0, unused: 400, in_boxes: 0, invalid: 0, "Қ. Ахметов": 0, "К. Ахметов": 0, Берикова: 0 });
+    await reader.go();
+  }
+  await chair.press("Завершение");
+  says(await chair.text(), "«1»", "Сверьте с бумагами", "Подсчитано участков: 2 из 2");
+  await mistype(chair, "/answer", null);
+  await chair.write(code);
+  await chair.go();
+  await chair.field("slip", code);
+  await chair.press("Закрыть приём");
+  await chair.press("Подвести итоги");
+  says(await chair.text(), "Протокол для подписи");
+  console.log("look-alike names and a station of zeros: asked, answered and certified");
 } finally {
   program.kill("SIGKILL");
   for (const { browser } of people) await browser.close().catch(() => {});

@@ -1,5 +1,6 @@
 //! Reads the setup from the election folder, and writes the collected figures for `saylau certify`.
 
+mod additions;
 mod earlier;
 
 use std::collections::BTreeMap;
@@ -20,6 +21,7 @@ use saylau_tally::law::{Edition, standing_decisions};
 use saylau_tally::outcome::{DecisionKind, RecordedDecision};
 use saylau_tally::replacement::EarlierResults;
 use saylau_tally::text::{Id, Language, Text, escape_cell};
+use tempfile::TempDir;
 
 use crate::night::{Definition, ElectionNight, Figures, SheetId, Station, Status};
 use crate::pages::figure;
@@ -74,14 +76,14 @@ pub fn put(folder: &Path, files: &[(String, String)]) -> Result<(), FolderError>
     Ok(put_files(&files.collect::<Vec<_>>())?)
 }
 
-/// Loads an election from file contents, using a temporary folder.
-pub fn load_from_texts(files: &[(String, String)]) -> Result<Definition, FolderError> {
+/// Writes files, given by name and content, into a temporary folder.
+pub fn scratch(files: &[(String, String)]) -> Result<TempDir, FolderError> {
     let scratch = tempfile::tempdir().map_err(|source| FolderError::Read { path: std::env::temp_dir(), source })?;
     for (name, content) in files {
         let path = scratch.path().join(name);
         fs::write(&path, content).map_err(|source| FolderError::Read { path, source })?;
     }
-    read(scratch.path())
+    Ok(scratch)
 }
 
 /// Reads an election that has no figures yet.
@@ -160,6 +162,7 @@ pub fn write(folder: &Path, night: &ElectionNight) -> Result<(), FolderError> {
     put_changed(folder, &files, night)?;
     let path = folder.join(ELECTION);
     let toml = fs::read_to_string(&path).map_err(|source| FolderError::Read { path, source })?;
+    let toml = additions::added_to(toml, night)?;
     let standing = standing(folder, &toml, night);
     let earlier = earlier::table(folder, &toml, night);
     let toml = updated_manifest(&toml, night, standing.as_deref().unwrap_or(night.decisions()), earlier.as_ref());
@@ -363,7 +366,7 @@ mod tests {
         };
         let folder = tempfile::tempdir().unwrap();
         let files = |setup: &ElectionSetup| setup.files(&Signatories::default());
-        let definition = load_from_texts(&files(&setup)).unwrap();
+        let definition = read(scratch(&files(&setup)).unwrap().path()).unwrap();
         put(folder.path(), &files(&setup)).unwrap();
         assert_eq!(read(folder.path()).unwrap(), definition);
         let second = &definition.stations[1];
@@ -374,7 +377,7 @@ mod tests {
         assert_eq!(definition.sheets().count(), 4);
 
         let invalid = ElectionSetup { stations: vec![station("001", "3")], ..setup };
-        let error = load_from_texts(&files(&invalid)).unwrap_err().to_string();
+        let error = read(scratch(&files(&invalid)).unwrap().path()).unwrap_err().to_string();
         assert!(error.contains_like("@constituency-not-in-contest(name=3)"), "{error}");
     }
 }

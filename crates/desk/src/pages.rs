@@ -9,6 +9,7 @@ pub mod correct;
 #[cfg_attr(not(feature = "desk"), allow(dead_code, reason = "the program alone has a count"))]
 pub(crate) mod count;
 pub mod decision;
+pub mod doubt;
 pub mod log;
 pub mod setup;
 pub mod sheet;

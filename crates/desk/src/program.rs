@@ -5,6 +5,7 @@ mod backup;
 mod certify;
 mod command_line;
 mod desk;
+mod doubts;
 mod handlers;
 mod manual;
 mod request;

@@ -74,6 +74,8 @@ pub(crate) enum Form {
     Accept,
     AcceptFinding,
     AcceptMissing,
+    /// Answers a question about the names or the figures.
+    Dismiss,
     AddStations,
     RemoveStation,
     Decide,
@@ -167,6 +169,7 @@ impl Form {
             "/accept" => Self::Accept,
             "/accept-found" => Self::AcceptFinding,
             "/without" => Self::AcceptMissing,
+            "/answer" => Self::Dismiss,
             "/stations" => Self::AddStations,
             "/strike" => Self::RemoveStation,
             "/decide" => Self::Decide,
@@ -195,6 +198,7 @@ impl Form {
             | Self::Accept
             | Self::AcceptFinding
             | Self::AcceptMissing
+            | Self::Dismiss
             | Self::Close
             | Self::Reopen
             | Self::Decide => Permission::WithCode(Role::Chair),
@@ -215,6 +219,7 @@ impl Form {
             Self::Accept
             | Self::AcceptFinding
             | Self::AcceptMissing
+            | Self::Dismiss
             | Self::Decide
             | Self::Close
             | Self::Reopen

@@ -165,6 +165,7 @@ impl Words {
             Error::MissingReason => tr!(self, "desk-error-missing-reason"),
             Error::NothingToAccept => tr!(self, "desk-error-nothing-to-accept"),
             Error::Unresolved => tr!(self, "desk-error-unresolved"),
+            Error::Unanswered => tr!(self, "desk-error-unanswered"),
             Error::AwaitsEntry => tr!(self, "desk-error-awaits-entry"),
             Error::CorrectionPending => tr!(self, "desk-error-correction-pending"),
             Error::NotCertified => tr!(self, "desk-error-not-certified"),

@@ -6,6 +6,7 @@
 mod browser;
 mod corrections;
 mod count;
+mod doubts;
 mod end_to_end;
 mod environment;
 mod large;

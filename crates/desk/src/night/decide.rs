@@ -110,7 +110,9 @@ impl ElectionNight {
                     return Err(Error::NothingToAccept);
                 }
             }
-            Action::Decide { .. } | Action::AcceptFinding { .. } | Action::Certify { .. } if self.is_certified => {
+            Action::Decide { .. } | Action::AcceptFinding { .. } | Action::Dismiss { .. } | Action::Certify { .. }
+                if self.is_certified =>
+            {
                 return Err(Error::AlreadyCertified);
             }
             Action::Decide { among, chosen, .. }
@@ -272,6 +274,7 @@ fn min_role(action: &Action) -> Role {
         | Action::Accept { .. }
         | Action::AcceptMissing { .. }
         | Action::AcceptFinding { .. }
+        | Action::Dismiss { .. }
         | Action::AddStations { .. }
         | Action::RemoveStation { .. }
         | Action::Decide { .. }

@@ -48,6 +48,8 @@ pub enum Error {
     NothingToAccept,
     /// There are blocking findings that have not been accepted.
     Unresolved,
+    /// A question about the names or the figures has not been answered.
+    Unanswered,
     /// The commission cannot decide without a protocol that has arrived.
     AwaitsEntry,
     /// A correction is pending.

@@ -4,7 +4,7 @@ use std::fmt;
 
 use jiff::civil::{Date, DateTime};
 use saylau_tally::outcome::{DecisionKind, QuestionKind};
-use saylau_tally::text::Id;
+use saylau_tally::text::{Id, Text};
 use serde::{Deserialize, Serialize};
 
 use super::definition::{Definition, Figures, SheetId, Station};
@@ -127,6 +127,13 @@ pub enum Action {
         station: Option<Id>,
         /// The reason.
         reason: String,
+    },
+    /// Answers a question of the count about the names or the figures: they are right as entered.
+    Dismiss {
+        /// The entry of `confirmed` in `election.toml` that dismisses the question.
+        entry: String,
+        /// The question.
+        question: Text,
     },
     /// Adds stations to the register.
     #[serde(rename = "enlist")]

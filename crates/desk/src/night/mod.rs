@@ -37,6 +37,8 @@ pub struct ElectionNight {
     accepted: Vec<Acceptance>,
     /// Accepted findings that are not about a single protocol. They are cleared when the figures change.
     accepted_findings: Vec<Acceptance>,
+    /// The entries of `confirmed` that the chair has given.
+    dismissed: BTreeSet<String>,
     decisions: Vec<RecordedDecision>,
     /// The decisions included in the last result, which can no longer be changed.
     settled: Vec<RecordedDecision>,
@@ -234,6 +236,11 @@ impl ElectionNight {
         for_sheets.chain(&self.accepted_findings).collect()
     }
 
+    /// Returns the entries of `confirmed` that dismiss the answered questions.
+    pub fn dismissed(&self) -> &BTreeSet<String> {
+        &self.dismissed
+    }
+
     /// Returns all lots and rulings. Each applies only while the figures raise its question.
     pub fn decisions(&self) -> &[RecordedDecision] {
         &self.decisions
@@ -318,6 +325,7 @@ impl ElectionNight {
                     self.accept(event, sheet, MISSING.name(), reason);
                 }
             }
+            Action::Dismiss { entry, .. } => _ = self.dismissed.insert(entry.clone()),
             Action::Decide { .. } => {
                 if let Some(decision) = self.recorded_decision(event) {
                     self.decisions.retain(|other| !answer_same_question(other, &decision));

@@ -9,6 +9,7 @@ use saylau_tally::text::Id;
 use super::correct::ProposalView;
 use super::count::Count;
 use super::decision::{DecisionForm, Matter};
+use super::doubt::Doubt;
 use super::{Fields, Frame, SheetRow, query, station_note, title};
 use crate::night::{Anomaly, ElectionNight, MISSING, SheetId, State, Status};
 use crate::words::Words;
@@ -47,6 +48,8 @@ pub struct Close<'a> {
     signable: bool,
     /// The fields of a rejected form.
     typed: &'a Fields,
+    /// The unanswered questions about the names and the figures.
+    doubts: Vec<Doubt>,
     /// The findings and questions that prevent certification.
     blockers: Vec<Blocker>,
     /// A description of each lot and ruling, with its form if it can still be changed.
@@ -195,6 +198,8 @@ fn superseded(night: &ElectionNight, words: &Words) -> impl Iterator<Item = Warn
 pub struct Progress {
     /// The warnings that the chair must see.
     pub warnings: Vec<WarningRow>,
+    /// The questions that the chair must answer.
+    pub doubts: Vec<Doubt>,
     /// What prevents a result.
     pub blockers: Vec<Blocker>,
     /// The last result.
@@ -206,7 +211,7 @@ impl<'a> Close<'a> {
     pub fn new(
         frame: Frame<'a>,
         night: &ElectionNight,
-        Progress { warnings, blockers, result }: Progress,
+        Progress { warnings, doubts, blockers, result }: Progress,
         typed: &'a Fields,
         next_id: impl Fn() -> String,
     ) -> Self {
@@ -270,6 +275,7 @@ impl<'a> Close<'a> {
             signable: night.check_signable().is_ok(),
             typed,
             decided: night.decisions().iter().filter_map(|decision| decided(decision, night, words)).collect(),
+            doubts,
             blockers,
             result,
             results: night.records().len(),

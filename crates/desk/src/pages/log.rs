@@ -65,6 +65,7 @@ fn describe(event: &Event, night: &ElectionNight, words: &Words) -> String {
             let contest = contest.as_ref().map_or_default(|contest| title(night, contest, words));
             with(tr!(words, "desk-event-accept", subject = contest), reason)
         }
+        Action::Dismiss { question, .. } => tr!(words, "desk-event-dismiss", question = question.get(words.language())),
         Action::AddStations { stations } => {
             tr!(words, "desk-event-add-stations", stations = words.stations(stations.iter().map(|station| &station.id)))
         }

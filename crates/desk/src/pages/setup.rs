@@ -5,6 +5,7 @@ use saylau_i18n::tr;
 use saylau_tally::election::ContestKind;
 use saylau_tally::rules::CustomRule;
 
+use super::doubt::Doubt;
 use super::{Fields, Frame, PersonRow};
 use crate::night::{Definition, Person, Station};
 
@@ -42,6 +43,8 @@ pub struct Review<'a> {
     commission: Option<(String, Vec<(String, String)>)>,
     /// Warnings about rows that may not be stations.
     warnings: Vec<String>,
+    /// The questions that the chair must answer to start.
+    doubts: &'a [Doubt],
 }
 
 /// A ballot paper.
@@ -58,7 +61,7 @@ impl<'a> Review<'a> {
         frame: Frame<'a>,
         definition: &'a Definition,
         people: &[Person],
-        warnings: Vec<String>,
+        (warnings, doubts): (Vec<String>, &'a [Doubt]),
         typed: &'a Fields,
     ) -> Self {
         let words = frame.words;
@@ -93,6 +96,7 @@ impl<'a> Review<'a> {
             people: people.iter().map(|person| PersonRow::new(person, words)).collect(),
             commission: None,
             warnings,
+            doubts,
             frame,
         }
     }

@@ -8,7 +8,7 @@ use saylau_i18n::message::{Message, msg};
 use saylau_i18n::tr;
 use saylau_i18n::wording::{self, Names};
 use saylau_ingest::load;
-use saylau_job::{Election, Input, announced_commission};
+use saylau_job::{Counted, Election, announced_commission};
 use saylau_record::certification::Certification;
 use saylau_record::signing::signatures::{SignatureFiles, Signatures};
 use saylau_report::finding_messages;
@@ -17,11 +17,13 @@ use saylau_tally::outcome::{Determination, Outcome, QuestionKind};
 use saylau_tally::text::{Id, Language};
 
 use super::desk::{Desk, Failure};
+use super::doubts;
 use crate::folder::{self, FolderError};
 use crate::night::{Action, Error};
 use crate::pages::Fields;
 use crate::pages::close::{Blocker, ResultSummary};
 use crate::pages::decision::{DecisionForm, Matter};
+use crate::pages::doubt::Doubt;
 use crate::words::Words;
 
 /// The first argument that makes this executable act as `saylau`.
@@ -38,9 +40,9 @@ impl Desk {
         self.result(self.night.records().len())
     }
 
-    /// Returns the election that is stored in the folder.
-    pub(super) fn election(&self) -> Election {
-        Election::stored(Input::path(&self.folder)).holding_small_stations()
+    /// Counts the folder provisionally, and returns the unanswered questions about it.
+    pub(super) fn provisional_count(&self) -> Result<(Counted, Vec<Doubt>), Failure> {
+        doubts::count(&self.folder).map_err(|error| Failure::Other(error.message().clone()))
     }
 
     /// Certifies the current figures. If that is not possible, returns the blockers and writes no result.
@@ -57,9 +59,10 @@ impl Desk {
         // A table may be stale if another program had it open when it was last written.
         folder::write(&self.folder, &self.night)?;
         let out = self.result(self.night.records().len() + 1);
-        let record = match write_result(&self.election(), &out, language) {
+        let record = match write_result(&doubts::election(&self.folder), &out, language) {
             Ok(Ok(record)) => record,
             Ok(Err(blockers)) => return Ok(blockers),
+            Err(error) if doubts::dismissible(&error).next().is_some() => return Err(Error::Unanswered.into()),
             Err(error) => return Ok(error_blockers(&error, language)),
         };
         self.perform(person, request_id, Action::Certify { record })?;
@@ -71,7 +74,7 @@ impl Desk {
         if !self.night.is_closed() || self.night.is_certified() {
             return Vec::new();
         }
-        let Ok(counted) = self.election().count() else { return Vec::new() };
+        let Ok(counted) = doubts::election(&self.folder).count() else { return Vec::new() };
         let mut all = counted.certification().map_or_default(|certification| blockers(&certification, language));
         let is_submitted = |ids: &[String; 3]| *ids == ["code", "contest", "station"].map(|name| form.get(name));
         all.retain(|blocker| blocker.question.is_some() || blocker.finding.as_ref().is_some_and(is_submitted));
@@ -81,8 +84,7 @@ impl Desk {
     /// Rejects a decision that does not answer an open question, such as two names for one seat.
     pub(super) fn check_decision(&self, action: Action) -> Result<Action, Failure> {
         let Action::Decide { contest, constituency, question, among, chosen, .. } = &action else { return Ok(action) };
-        let counted = self.election().option("provisional", true).count();
-        let decided = counted.map_err(|error| Failure::Other(error.message().clone()))?.decided;
+        let decided = self.provisional_count()?.0.decided;
         let results = decided.results().iter().filter(|result| result.contest == *contest);
         let here = results.flat_map(|result| &result.determinations).filter(|one| one.constituency == *constituency);
         let open = here.filter_map(|one| match &one.outcome {
@@ -110,6 +112,12 @@ impl Desk {
         });
         let Finding { code, contest, station, .. } = found.ok_or(Error::NothingToAccept)?;
         Ok(Action::AcceptFinding { code, contest, station, reason })
+    }
+
+    /// Builds the answer to the question that `entry` dismisses. The count must be asking it.
+    pub(super) fn dismissal(&self, entry: &str) -> Result<Action, Failure> {
+        let asked = self.provisional_count()?.1.into_iter().find(|doubt| doubt.entry == entry);
+        Ok(doubts::dismissal(asked.ok_or(Error::NothingToAccept)?))
     }
 
     /// Summarises the last result. Returns `None` if there is none or its folder is gone.

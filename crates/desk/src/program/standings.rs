@@ -16,7 +16,16 @@ use crate::folder;
 use crate::night::{MISSING, SheetId};
 use crate::pages::close::WarningRow;
 use crate::pages::count::{Audience, Count};
+use crate::pages::doubt::Doubt;
 use crate::words::Words;
+
+/// A provisional result.
+struct Preview {
+    record: Record,
+    findings: Vec<Finding>,
+    /// The questions that must be answered before a result.
+    doubts: Vec<Doubt>,
+}
 
 impl Desk {
     /// Returns the standings for an audience.
@@ -24,16 +33,20 @@ impl Desk {
         self.format_count(&self.preview(), audience, words)
     }
 
-    /// Returns the standings for the Close page, and the warnings that a result would have.
-    pub(super) fn count_with_warnings(&self, words: &Words) -> (Count, Vec<WarningRow>) {
+    /// Returns the standings for the Close page, the warnings that a result would have, and the open questions.
+    pub(super) fn count_with_warnings(&self, words: &Words) -> (Count, Vec<WarningRow>, Vec<Doubt>) {
         let preview = self.preview();
         let mut warnings = match &preview {
-            Ok((record, findings)) if !self.night.is_certified() => self.warnings(record, findings, words),
+            Ok(Preview { record, findings, .. }) if !self.night.is_certified() => {
+                self.warnings(record, findings, words)
+            }
             _ => Vec::new(),
         };
         warnings
             .extend(self.has_backup_on_same_disk().then(|| WarningRow::new(None, tr!(words, "desk-backup-same-disk"))));
-        (self.format_count(&preview, Audience::Deciding, words), warnings)
+        let count = self.format_count(&preview, Audience::Deciding, words);
+        let doubts = preview.ok().filter(|_| !self.night.is_certified()).map_or_default(|preview| preview.doubts);
+        (count, warnings, doubts)
     }
 
     /// Returns a digest of all counted figures.
@@ -42,23 +55,22 @@ impl Desk {
         sha256(format!("{figures:?}").as_bytes())
     }
 
-    fn preview(&self) -> Result<(Record, Vec<Finding>), Failure> {
+    fn preview(&self) -> Result<Preview, Failure> {
         // An earlier write may have failed and left a stale table.
         folder::write(&self.folder, &self.night)?;
-        let result = self.election().option("provisional", true).certify();
-        let result = result.map_err(|error| Failure::Other(error.message().clone()))?;
+        let (counted, doubts) = self.provisional_count()?;
+        let result = counted.into_result().map_err(|error| Failure::Other(error.message().clone()))?;
         let (found, documents) = (&result.counted().decided.loaded.findings, result.documents());
-        Ok((documents.record().clone(), [found, documents.late_findings()].concat()))
+        Ok(Preview {
+            record: documents.record().clone(),
+            findings: [found, documents.late_findings()].concat(),
+            doubts,
+        })
     }
 
-    fn format_count(
-        &self,
-        preview: &Result<(Record, Vec<Finding>), Failure>,
-        audience: Audience,
-        words: &Words,
-    ) -> Count {
+    fn format_count(&self, preview: &Result<Preview, Failure>, audience: Audience, words: &Words) -> Count {
         match preview {
-            Ok((record, findings)) => {
+            Ok(Preview { record, findings, .. }) => {
                 let findings = [findings.as_slice(), &self.unreported_missing(findings)].concat();
                 Count::new(&races(record, &findings, words.language()), self.is_result(record), audience, words)
             }

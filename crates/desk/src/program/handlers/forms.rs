@@ -5,6 +5,7 @@ use saylau_record::digest::sha256;
 use saylau_tally::count::Account;
 use saylau_tally::outcome::DecisionKind;
 use saylau_tally::text::{Id, is_control};
+use tempfile::TempDir;
 
 use super::setup::{
     additional_stations, election, errors, people, person, signatories, suspicious_stations, unsupported_contests,
@@ -19,6 +20,7 @@ use crate::pages::typing::{Draft, figures};
 use crate::pages::{Fields, figure, percent_encode, query};
 use crate::program::access::{code_digest, new_code};
 use crate::program::desk::{CHAIR, Desk, Failure};
+use crate::program::doubts;
 use crate::program::request::{Request, Response};
 use crate::route::{Form, Permission};
 use crate::words::Words;
@@ -90,6 +92,7 @@ impl Submission<'_> {
                 (Action::Accept { sheet: sheet(form)?, code, reason: reason() }, "/close".to_owned())
             }
             Form::AcceptFinding => (self.desk.finding_acceptance(form, reason())?, "/close".to_owned()),
+            Form::Dismiss => (self.desk.dismissal(form.get("entry"))?, "/close".to_owned()),
             Form::AcceptMissing => {
                 (Action::AcceptMissing { sheets: ticked(self.desk, form)?, reason: reason() }, "/close".to_owned())
             }
@@ -153,48 +156,60 @@ impl Submission<'_> {
         if people.len() < 3 {
             return Err(Error::InvalidPeople.into());
         }
-        let (files, definition) = if views::is_made_by_hand(self.desk)? {
-            (None, folder::read(&self.desk.folder)?)
+        let files = if views::is_made_by_hand(self.desk)? {
+            None
         } else {
             let errors = errors(form, words);
             if !errors.is_empty() {
                 return unprocessable(views::setup(&self.context(), errors));
             }
-            let files = election(form, words)?.files(&signatories(form));
-            match folder::load_from_texts(&files) {
-                Ok(definition) => {
-                    let errors = unsupported_contests(&definition.election, form, words);
-                    if !errors.is_empty() {
-                        return unprocessable(views::setup(&self.context(), errors));
-                    }
-                    (Some(files), definition)
-                }
-                // A position in the generated file means nothing to the user.
-                Err(FolderError::Election(error)) => {
-                    let error = error.message_in(words.language()).to_owned();
-                    return unprocessable(views::setup(&self.context(), vec![error]));
-                }
-                Err(other) => return Err(other.into()),
+            Some(election(form, words)?.files(&signatories(form)))
+        };
+        let scratch = files.as_deref().map(folder::scratch).transpose()?;
+        let trial = scratch.as_ref().map_or(self.desk.folder.as_path(), TempDir::path);
+        let definition = match folder::read(trial) {
+            // A position in the generated file means nothing to the user.
+            Err(FolderError::Election(error)) if files.is_some() => {
+                let error = error.message_in(words.language()).to_owned();
+                return unprocessable(views::setup(&self.context(), vec![error]));
+            }
+            read => read?,
+        };
+        let errors = unsupported_contests(&definition.election, form, words);
+        if !errors.is_empty() {
+            return unprocessable(views::setup(&self.context(), errors));
+        }
+        let doubts = match doubts::about_setup(trial, &definition) {
+            Ok(doubts) => doubts,
+            Err(error) => {
+                let error = error.message().get(words.language()).to_owned();
+                return unprocessable(views::setup(&self.context(), vec![error]));
             }
         };
-        if form.get("checked") != "yes" {
+        if form.get("checked") != "yes" || doubts.iter().any(|doubt| !form.contains("answered", &doubt.entry)) {
             let warnings = suspicious_stations(&definition.stations, words);
             let toml = files.iter().flatten().find(|(name, _)| name == "election.toml");
             let announced = toml.and_then(|(name, toml)| announced_commission(name, toml.as_bytes()).ok()?);
-            let review = Review::new(self.context().frame(), &definition, &people, warnings, form);
+            let review = Review::new(self.context().frame(), &definition, &people, (warnings, &doubts), form);
             return html(&review.signed_by(announced.as_ref().map(|one| &one.commission)));
         }
         let action = Action::SetUp { definition: Box::new(definition), people };
         // Validate first, so that an election in progress is not overwritten.
         self.desk.decide(&self.user.id, action.clone())?;
         if let Some(files) = files {
-            let fields: Vec<_> =
-                form.0.iter().filter(|(name, _)| !matches!(name.as_str(), "request" | "checked")).collect();
+            let fields: Vec<_> = form
+                .0
+                .iter()
+                .filter(|(name, _)| !matches!(name.as_str(), "request" | "checked" | "answered"))
+                .collect();
             self.desk.store.save_setup(&serde_json::json!(fields).to_string())?;
             folder::put(&self.desk.folder, &files)?;
         }
         self.desk.store.revoke_all_except(&self.user.id)?;
         self.desk.perform(&self.user.id, &request_id, action)?;
+        for (number, doubt) in doubts.into_iter().enumerate() {
+            self.desk.perform(&self.user.id, &format!("{request_id}-{number}"), doubts::dismissal(doubt))?;
+        }
         Ok(Response::redirect("/people"))
     }
 

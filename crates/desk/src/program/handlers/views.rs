@@ -202,11 +202,11 @@ fn request_ids() -> Result<impl Fn() -> String, Failure> {
 /// Renders the Close page.
 pub(super) fn close(ctx: &Context, blockers: Vec<Blocker>) -> Result<Response, Failure> {
     let desk = ctx.desk;
-    let (count, warnings) = desk.count_with_warnings(ctx.words);
+    let (count, warnings, doubts) = desk.count_with_warnings(ctx.words);
     let page = Close::new(
         ctx.frame(),
         &desk.night,
-        Progress { warnings, blockers, result: desk.last_result() },
+        Progress { warnings, doubts, blockers, result: desk.last_result() },
         ctx.fields,
         request_ids()?,
     );
