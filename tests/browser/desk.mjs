@@ -635,6 +635,25 @@ try {
   await chair.press("Подвести итоги");
   says(await chair.text(), "Протокол для подписи");
   console.log("look-alike names and a station of zeros: asked, answered and certified");
+
+  // Nobody has a majority, so the first two stand again.
+  says(await chair.text(), "Второй тур", "Қ. Ахметов", "К. Ахметов", "День второго тура");
+  await chair.value("document.querySelector('[name=date]').value = '2027-01-03'");
+  await mistype(chair, "/runoff", null);
+  await chair.write(code);
+  await chair.go();
+  says(await chair.text(), "Поступило 0 из 2");
+  for (const [station, votes] of [["001", { "Қ. Ахметов": 31, "К. Ахметов": 50 }], ["1", { "Қ. Ахметов": 38, "К. Ахметов": 43 }]]) {
+    await secretary.receive(station);
+    for (const reader of [secretary, chair]) await reader.type(station, votes);
+  }
+  await chair.press("Завершение");
+  await chair.field("slip", code);
+  await chair.press("Закрыть приём");
+  await chair.press("Подвести итоги");
+  await chair.narrowPicture("runoff-result");
+  says(await chair.text(), "Второй тур", "избранным кандидат К. Ахметов", "Протокол для подписи");
+  console.log("the runoff: started, counted and certified");
 } finally {
   program.kill("SIGKILL");
   for (const { browser } of people) await browser.close().catch(() => {});

@@ -18,6 +18,7 @@ pub mod typing;
 
 use askama::Template;
 use saylau_i18n::tr;
+use saylau_tally::election::Election;
 use saylau_tally::text::{Id, Language};
 
 use crate::night::{ElectionNight, Person, Role, SheetId, Station};
@@ -207,6 +208,17 @@ fn title_if_several(night: &ElectionNight, contest: &Id, words: &Words) -> Strin
 fn title(night: &ElectionNight, contest: &Id, words: &Words) -> String {
     let contest = night.definition().and_then(|definition| definition.election.contest(contest));
     contest.map_or_default(|contest| contest.title.get(words.language()).to_owned())
+}
+
+/// Returns the title of a contest, and the name of the constituency unless it is the nation.
+fn place(election: &Election, contest: &Id, constituency: &Id, words: &Words) -> String {
+    election.contest(contest).map_or_default(|contest| {
+        let title = contest.title.get(words.language());
+        match contest.constituency(constituency).filter(|found| found.id != Id::nation()) {
+            Some(found) => format!("{title} · {}", found.name.get(words.language())),
+            None => title.to_owned(),
+        }
+    })
 }
 
 /// Returns the query string that identifies a sheet.

@@ -9,6 +9,7 @@ mod doubts;
 mod handlers;
 mod manual;
 mod request;
+mod runoff;
 mod server;
 mod signing;
 mod standings;

@@ -83,6 +83,7 @@ pub(crate) enum Form {
     Reopen,
     Certify,
     Sign,
+    StartRunoff,
     Correct,
     Withdraw,
     Confirm,
@@ -177,6 +178,7 @@ impl Form {
             "/reopen" => Self::Reopen,
             "/certify" => Self::Certify,
             "/sign" => Self::Sign,
+            "/runoff" => Self::StartRunoff,
             "/correct" => Self::Correct,
             "/withdraw" => Self::Withdraw,
             "/confirm" => Self::Confirm,
@@ -201,6 +203,7 @@ impl Form {
             | Self::Dismiss
             | Self::Close
             | Self::Reopen
+            | Self::StartRunoff
             | Self::Decide => Permission::WithCode(Role::Chair),
         }
     }
@@ -224,6 +227,7 @@ impl Form {
             | Self::Close
             | Self::Reopen
             | Self::Certify
+            | Self::StartRunoff
             | Self::Sign => Page::Close,
         }
     }

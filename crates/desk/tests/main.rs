@@ -14,6 +14,7 @@ mod lot;
 mod recovery;
 mod released;
 mod replacement;
+mod runoff;
 mod scenarios;
 mod server;
 mod sessions;

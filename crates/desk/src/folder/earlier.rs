@@ -1,4 +1,4 @@
-//! The table `[earlier]` of `election.toml`: the result that the next one replaces, and what changed since.
+//! The table `[earlier]` of `election.toml`: the result that the next one replaces or continues, and what changed since.
 
 use std::path::Path;
 
@@ -13,6 +13,10 @@ use crate::night::{Definition, ElectionNight, SheetId};
 
 /// Returns the table for the current state. `toml` is the text of the folder's `election.toml`.
 pub(super) fn table(folder: &Path, toml: &str, night: &ElectionNight) -> Option<EarlierResults> {
+    if let (Some(continues), records) = (night.continues(), night.records()) {
+        let results = records.iter().take_while(|record| *record != continues).cloned().collect();
+        return Some(EarlierResults { results, continues: Some(continues.to_owned()), ..EarlierResults::default() });
+    }
     let replaces = night.replaces()?;
     if night.is_certified() {
         // The last result has the digest of this file, so the table stays as it is, whichever release wrote it.

@@ -104,7 +104,7 @@ impl ElectionNight {
             });
             (!anomalies.is_empty()).then_some((sheet, anomalies))
         };
-        self.forms().filter_map(anomalous).collect()
+        self.forms().filter(|(sheet, ..)| !self.is_over(sheet)).filter_map(anomalous).collect()
     }
 
     /// Indexes the figures entered so far from the current papers.

@@ -34,6 +34,7 @@ impl ElectionNight {
                     return Err(Error::Forbidden);
                 }
                 self.check_phase(&action)?;
+                self.check_round(&action)?;
                 self.validate(person, action, definition)?
             }
         };
@@ -130,6 +131,7 @@ impl ElectionNight {
                 return Err(Error::Unresolved);
             }
             Action::Certify { .. } => self.check_no_pending_correction()?,
+            Action::StartRunoff { date, runoffs } => self.check_runoffs(*date, runoffs, definition)?,
             Action::Reject { correction, reason } => {
                 require_reason(reason)?;
                 self.check_reviewer(actor, self.pending_correction(correction, actor, false)?)?;
@@ -280,6 +282,7 @@ fn min_role(action: &Action) -> Role {
         | Action::Decide { .. }
         | Action::Close
         | Action::Reopen { .. }
+        | Action::StartRunoff { .. }
         | Action::Certify { .. } => Role::Chair,
     }
 }

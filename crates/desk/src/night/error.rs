@@ -80,4 +80,10 @@ pub enum Error {
     LockedKey,
     /// A result already includes an answer to this question.
     AlreadyDecided,
+    /// The last result calls for no runoff that has yet to start.
+    NoRunoff,
+    /// The runoff is not dated after the first round.
+    RunoffTooEarly,
+    /// The action would change a round whose runoff has started.
+    RoundOver,
 }

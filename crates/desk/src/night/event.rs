@@ -8,6 +8,7 @@ use saylau_tally::text::{Id, Text};
 use serde::{Deserialize, Serialize};
 
 use super::definition::{Definition, Figures, SheetId, Station};
+use super::runoff::Runoff;
 
 /// An action that was performed. Events are immutable.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -181,6 +182,13 @@ pub enum Action {
     Certify {
         /// The SHA-256 digest of its record, in hexadecimal.
         record: String,
+    },
+    /// Starts the runoffs that the last result calls for, and opens data entry.
+    StartRunoff {
+        /// The day of voting.
+        date: Date,
+        /// One runoff for each contest that needs it.
+        runoffs: Vec<Runoff>,
     },
     /// Proposes to correct a certified figure.
     Correct(Correction),

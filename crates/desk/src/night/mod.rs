@@ -8,6 +8,7 @@ mod decide;
 mod definition;
 mod error;
 mod event;
+mod runoff;
 mod sheet;
 #[cfg(test)]
 mod tests;
@@ -23,6 +24,7 @@ pub use self::anomalies::Anomaly;
 pub use self::definition::{Definition, Figures, Form, SheetId, Station};
 pub use self::error::Error;
 pub use self::event::{Action, Correction, DecisionDay, Event, Person, Role, Ruling};
+pub use self::runoff::Runoff;
 pub use self::sheet::{Entry, Paper, Sheet, State};
 
 /// The finding code for a station without figures.
@@ -50,6 +52,10 @@ pub struct ElectionNight {
     records: Vec<String>,
     /// The digest of the record that the current figures replace.
     replaces: Option<String>,
+    /// The contests that were started as runoffs, each with its day of voting.
+    runoffs: Vec<(Id, Date)>,
+    /// The digest of the record to which the current figures add runoffs, and their contests.
+    continued: Option<(String, Vec<Id>)>,
     /// Whether the last record has the current figures.
     is_certified: bool,
     /// The reason given when data entry was last reopened.
@@ -339,6 +345,7 @@ impl ElectionNight {
                 self.mark_outdated();
             }
             Action::Certify { record } => self.certify(record),
+            Action::StartRunoff { date, runoffs } => self.start_runoffs(*date, runoffs),
             Action::Correct(correction) => {
                 self.corrections.push(Proposal {
                     correction: correction.clone(),
@@ -434,10 +441,14 @@ impl ElectionNight {
         }
     }
 
-    /// Marks the last result as outdated.
+    /// Marks the last result as outdated, unless it is that of a first round whose runoff has no result yet.
     fn mark_outdated(&mut self) {
         self.accepted_findings.clear();
+        if self.awaits_runoff() {
+            return;
+        }
         self.is_certified = false;
+        self.continued = None;
         self.replaces = self.records.last().cloned();
     }
 

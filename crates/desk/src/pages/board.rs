@@ -32,7 +32,7 @@ pub struct Board<'a> {
     oversees: bool,
     /// The sheets that must be typed again because three entries differed.
     retype: Vec<SheetRow>,
-    /// The number of results, or 0 if the last one is not offered to this person for printing.
+    /// The number of comparable results, or 0 if the last one is not offered to this person for printing.
     results: usize,
     /// The search text and its results.
     found: Option<(String, Vec<SheetRow>)>,
@@ -42,7 +42,12 @@ impl<'a> Board<'a> {
     /// Creates the board for a user. Typists see neither totals nor other people's entries.
     pub fn new(frame: Frame<'a>, night: &ElectionNight, person: &Person, query: &Fields) -> Self {
         let words = frame.words;
-        let in_order: Vec<SheetId> = night.definition().iter().flat_map(|definition| definition.sheets()).collect();
+        let in_order: Vec<SheetId> = night
+            .definition()
+            .iter()
+            .flat_map(|definition| definition.sheets())
+            .filter(|sheet| !night.is_over(sheet))
+            .collect();
         let state = |sheet: &SheetId| night.state(sheet);
         let described = |sheet: &SheetId, with_state: bool| {
             let state = with_state.then(|| words.status(night, sheet));
@@ -93,7 +98,7 @@ impl<'a> Board<'a> {
             more: (more > 0).then(|| tr!(words, "desk-board-more", count = more)),
             oversees,
             retype: retype.collect(),
-            results: if oversees && night.check_signable().is_ok() { night.records().len() } else { 0 },
+            results: if oversees && night.check_signable().is_ok() { night.comparable_results() } else { 0 },
             found,
             frame,
         }

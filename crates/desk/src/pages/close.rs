@@ -10,8 +10,8 @@ use super::correct::ProposalView;
 use super::count::Count;
 use super::decision::{DecisionForm, Matter};
 use super::doubt::Doubt;
-use super::{Fields, Frame, SheetRow, query, station_note, title};
-use crate::night::{Anomaly, ElectionNight, MISSING, SheetId, State, Status};
+use super::{Fields, Frame, SheetRow, place, query, station_note, title};
+use crate::night::{Anomaly, ElectionNight, MISSING, Runoff, SheetId, State, Status};
 use crate::words::Words;
 
 /// The longest list of missing protocols that is expanded by default.
@@ -55,7 +55,9 @@ pub struct Close<'a> {
     /// A description of each lot and ruling, with its form if it can still be changed.
     decided: Vec<(String, Option<DecisionForm>)>,
     result: Option<ResultSummary>,
-    /// The number of results written so far.
+    /// The place and the candidates of each runoff that can start.
+    runoffs: Vec<String>,
+    /// The number of comparable results.
     results: usize,
 }
 
@@ -194,6 +196,16 @@ fn superseded(night: &ElectionNight, words: &Words) -> impl Iterator<Item = Warn
     })
 }
 
+/// Names the place and the candidates of a runoff, once for each constituency.
+fn finalists(runoff: &Runoff, night: &ElectionNight, words: &Words) -> Vec<String> {
+    let Some(election) = night.definition().map(|definition| &definition.election) else { return Vec::new() };
+    let line = |(constituency, between): (&Id, &Vec<Id>)| {
+        let names = Names::new(election, &runoff.follows, constituency, words).choices(between);
+        format!("{}: {names}", place(election, &runoff.follows, constituency, words))
+    };
+    runoff.between.iter().map(line).collect()
+}
+
 /// What stands between the desk and its result.
 pub struct Progress {
     /// The warnings that the chair must see.
@@ -204,6 +216,8 @@ pub struct Progress {
     pub blockers: Vec<Blocker>,
     /// The last result.
     pub result: Option<ResultSummary>,
+    /// The runoffs that it calls for.
+    pub runoffs: Vec<Runoff>,
 }
 
 impl<'a> Close<'a> {
@@ -211,7 +225,7 @@ impl<'a> Close<'a> {
     pub fn new(
         frame: Frame<'a>,
         night: &ElectionNight,
-        Progress { warnings, doubts, blockers, result }: Progress,
+        Progress { warnings, doubts, blockers, result, runoffs }: Progress,
         typed: &'a Fields,
         next_id: impl Fn() -> String,
     ) -> Self {
@@ -278,7 +292,8 @@ impl<'a> Close<'a> {
             doubts,
             blockers,
             result,
-            results: night.records().len(),
+            runoffs: runoffs.iter().flat_map(|runoff| finalists(runoff, night, words)).collect(),
+            results: night.comparable_results(),
             frame,
         }
     }

@@ -113,6 +113,7 @@ impl<'a> Correct<'a> {
         });
         let has_result = night.is_closed() && !night.records().is_empty();
         let contests = night.definition().into_iter().flat_map(|definition| &definition.election.contests);
+        let contests = contests.filter(|contest| night.is_correctable(contest));
         Self {
             request_id: next_id(),
             corrections: corrections.collect(),

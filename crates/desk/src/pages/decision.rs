@@ -5,7 +5,7 @@ use saylau_tally::election::Election;
 use saylau_tally::outcome::QuestionKind;
 use saylau_tally::text::Id;
 
-use super::Fields;
+use super::{Fields, place};
 use crate::words::Words;
 
 /// A question that a lot or a ruling can answer.
@@ -42,13 +42,7 @@ impl DecisionForm {
         words: &Words,
     ) -> Self {
         let names = Names::new(election, contest, constituency, words);
-        let place = election.contest(contest).map_or_default(|contest| {
-            let title = contest.title.get(words.language());
-            match contest.constituency(constituency).filter(|found| found.id != Id::nation()) {
-                Some(found) => format!("{title} · {}", found.name.get(words.language())),
-                None => title.to_owned(),
-            }
-        });
+        let place = place(election, contest, constituency, words);
         let options = among.iter().map(|id| (id.clone(), names.choices(std::slice::from_ref(id)))).collect();
         Self { contest: contest.clone(), constituency: constituency.clone(), kind, by_lot, place, options }
     }

@@ -1,8 +1,8 @@
 //! The log page, which shows who did what but never the entered figures.
 
 use askama::Template;
-use saylau_i18n::tr;
 use saylau_i18n::wording::Names;
+use saylau_i18n::{numbers, tr};
 
 use super::{Frame, title};
 use crate::night::{Action, ElectionNight, Event, SheetId};
@@ -81,6 +81,9 @@ fn describe(event: &Event, night: &ElectionNight, words: &Words) -> String {
         Action::Close => tr!(words, "desk-event-close"),
         Action::Reopen { reason } => tr!(words, "desk-event-reopen", reason),
         Action::Certify { record } => tr!(words, "desk-event-certify", digest = record.get(..8).unwrap_or(record)),
+        Action::StartRunoff { date, .. } => {
+            tr!(words, "desk-event-runoff", date = numbers::date(*date, words.language()))
+        }
         Action::Correct(correction) => {
             with(tr!(words, "desk-event-correct", sheet = sheet(&correction.sheet)), &correction.reason)
         }

@@ -63,7 +63,7 @@ impl<'a> SheetPage<'a> {
             contest_id: sheet.contest.clone(),
             state: words.status(night, sheet),
             sent_back: paper.and_then(|paper| paper.sent_back.clone()),
-            may_send_back: !night.is_closed() && state != State::Awaited,
+            may_send_back: !night.is_closed() && !night.is_over(sheet) && state != State::Awaited,
             has_pending_correction: night.has_pending_correction(sheet),
             reason: "",
             findings: words.anomalies(&anomalies, night),

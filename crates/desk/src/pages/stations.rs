@@ -48,7 +48,6 @@ impl<'a> Stations<'a> {
 #[template(path = "blank.html")]
 pub struct Blank<'a> {
     frame: Frame<'a>,
-    date: String,
     sheets: Vec<BlankSheet<'a>>,
 }
 
@@ -56,6 +55,7 @@ pub struct Blank<'a> {
 struct BlankSheet<'a> {
     station: &'a Station,
     contest: String,
+    date: String,
     voters: String,
     accounts: Vec<String>,
     options: Vec<String>,
@@ -63,11 +63,20 @@ struct BlankSheet<'a> {
 
 impl<'a> Blank<'a> {
     /// Creates the protocols of the stations that match `include`.
-    pub fn new(frame: Frame<'a>, definition: &'a Definition, include: impl Fn(&Station) -> bool) -> Self {
+    pub fn new(
+        frame: Frame<'a>,
+        night: &ElectionNight,
+        definition: &'a Definition,
+        include: impl Fn(&Station) -> bool,
+    ) -> Self {
         let words = frame.words;
-        let sheets =
-            definition.forms().filter(|(_, station, _)| include(station)).filter_map(|(sheet, station, form)| {
+        let sheets = definition
+            .forms()
+            .filter(|(sheet, station, _)| include(station) && !night.is_over(sheet))
+            .filter_map(|(sheet, station, form)| {
+                let runoff = night.runoffs().find(|(runoff, _)| runoff.id == sheet.contest);
                 Some(BlankSheet {
+                    date: runoff.map_or(definition.election.date, |(_, date)| date).to_string(),
                     contest: definition.election.contest(&sheet.contest)?.title.get(words.language()).to_owned(),
                     voters: words.voters(station).unwrap_or_default(),
                     accounts: form.accounts.iter().map(|account| words.account(*account)).collect(),
@@ -75,6 +84,6 @@ impl<'a> Blank<'a> {
                     station,
                 })
             });
-        Self { date: definition.election.date.to_string(), sheets: sheets.collect(), frame }
+        Self { sheets: sheets.collect(), frame }
     }
 }

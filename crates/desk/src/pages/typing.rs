@@ -51,7 +51,9 @@ impl<'a> Receive<'a> {
         let words = frame.words;
         let mut sheets: Vec<ContestCheckbox> = Vec::new();
         if let Some((station, definition)) = station.zip(night.definition()) {
-            sheets.extend(definition.contests_at(station).map(|contest| ContestCheckbox {
+            let open =
+                definition.contests_at(station).filter(|one| !night.is_over(&SheetId::new(&station.id, &one.id)));
+            sheets.extend(open.map(|contest| ContestCheckbox {
                 id: contest.id.clone(),
                 title: contest.title.get(words.language()).to_owned(),
                 is_expected: night.state(&SheetId::new(&station.id, &contest.id)).awaits_paper(),

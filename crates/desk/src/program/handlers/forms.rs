@@ -117,6 +117,10 @@ impl Submission<'_> {
                 }
                 return unprocessable(views::close(&self.context(), blockers));
             }
+            Form::StartRunoff => {
+                let date = form.get("date").parse().map_err(|_| Error::InvalidDate)?;
+                (Action::StartRunoff { date, runoffs: self.desk.due_runoffs() }, "/".to_owned())
+            }
             Form::Correct => {
                 let correction = correction(self.desk, form)?;
                 self.desk.decide(&user.id, Action::Correct(correction.clone()))?;

@@ -69,7 +69,7 @@ fn try_page(ctx: &Context, page: Page) -> Result<Response, Failure> {
         Page::Blank => {
             let definition = ctx.desk.definition()?;
             let only = station(definition, ctx.fields.get("station")).map(|station| &station.id).ok();
-            html(&Blank::new(ctx.frame(), definition, |one| only.is_none_or(|only| *only == one.id)))
+            html(&Blank::new(ctx.frame(), night, definition, |one| only.is_none_or(|only| *only == one.id)))
         }
         Page::Close => close(ctx, ctx.desk.open_questions(ctx.fields, ctx.words.language())),
         Page::Correct => correct(ctx, Default::default()),
@@ -90,7 +90,7 @@ fn try_page(ctx: &Context, page: Page) -> Result<Response, Failure> {
             html(&Log::new(ctx.frame(), night, &events))
         }
         Page::Pdf => Ok(Response::new(200, "application/pdf", ctx.desk.protocol(ctx.words.language())?)),
-        Page::Changes if night.records().len() < 2 => Err(Error::NoEarlierResult.into()),
+        Page::Changes if night.comparable_results() < 2 => Err(Error::NoEarlierResult.into()),
         Page::Changes => {
             let results = night.records().len();
             let both = compare(&ctx.desk.result(results - 1), &ctx.desk.result(results))?;
@@ -149,7 +149,7 @@ fn typing(ctx: &Context) -> Result<Response, Failure> {
     let station = station(definition, ctx.fields.get("station"))?;
     let contest = ctx.fields.get("contest");
     let sheets = definition.contests_at(station).filter(|one| contest.is_empty() || one.id.as_str() == contest);
-    let sheets = sheets.map(|one| SheetId::new(&station.id, &one.id));
+    let sheets = sheets.map(|one| SheetId::new(&station.id, &one.id)).filter(|sheet| !night.is_over(sheet));
     let (waiting, others): (Vec<SheetId>, Vec<SheetId>) =
         sheets.partition(|sheet| night.can_type(&ctx.person.id, sheet));
     match (waiting.as_slice(), others.first()) {
@@ -203,10 +203,12 @@ fn request_ids() -> Result<impl Fn() -> String, Failure> {
 pub(super) fn close(ctx: &Context, blockers: Vec<Blocker>) -> Result<Response, Failure> {
     let desk = ctx.desk;
     let (count, warnings, doubts) = desk.count_with_warnings(ctx.words);
+    // The result of a first round is not outdated by its runoff.
+    let result = desk.last_result().filter(|_| !desk.night.awaits_runoff());
     let page = Close::new(
         ctx.frame(),
         &desk.night,
-        Progress { warnings, doubts, blockers, result: desk.last_result() },
+        Progress { warnings, doubts, blockers, result, runoffs: desk.due_runoffs() },
         ctx.fields,
         request_ids()?,
     );
@@ -218,7 +220,8 @@ pub(super) fn close(ctx: &Context, blockers: Vec<Blocker>) -> Result<Response, F
 /// Renders the corrections. `warnings` has the anomalies that a new one would introduce.
 pub(super) fn correct(ctx: &Context, warnings: (String, String)) -> Result<Response, Failure> {
     let (station, frame) = requested_station(ctx)?;
-    let contest = match (ctx.fields.get("contest"), ctx.desk.definition()?.election.contests.first()) {
+    let first = ctx.desk.definition()?.election.contests.iter().find(|one| ctx.desk.night.is_correctable(one));
+    let contest = match (ctx.fields.get("contest"), first) {
         ("", Some(first)) => Some(first.id.clone()),
         (contest, _) => Id::new(contest).ok(),
     };
