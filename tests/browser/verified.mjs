@@ -110,6 +110,19 @@ export async function verified({ page, work, saylau, expect, same, until, quiet,
   same([await tone(), (await said()).failed], ["bad", [words.reasons["checksum-other"]]], "another checksum after the drop");
   same(await page.value("document.activeElement.id"), "root", "the field keeps the focus");
   await picture(page, "verify-another-checksum");
+  saylau("protocol", out, "--out", join(work, "protocol.html"));
+  for (const labelled of [/SHA-256 [0-9a-f]{64}/.exec(readFileSync(join(work, "protocol.html"), "utf8"))[0], `SHA-256 record.json  ${digest}`]) {
+    await enter(labelled);
+    same(await tone(), "good", labelled);
+  }
+  for (const [part, reason] of [[digest.slice(0, 63), "incomplete"], [`SHA-256 ${digest.slice(0, 8)}…`, "incomplete"], [roots[0].sha256.slice(0, 16), "incomplete"], [other.slice(0, 16), "other"]]) {
+    await enter(part);
+    same([await tone(), (await said()).failed], ["bad", [words.reasons[`checksum-${reason}`]]], part);
+  }
+  await page.drop(proof);
+  await enter(roots[0].sha256.slice(0, 16));
+  same((await said()).failed, [words.reasons["checksum-incomplete"]], "a part of the checksum of a proof");
+  await drop(out);
   await enter(digest);
   same(await tone(), "good", "the right checksum after the drop");
   await page.drop(out, proof);

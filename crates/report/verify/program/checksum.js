@@ -1,6 +1,6 @@
 // ---- The checksum that the reader trusts --------------------------------------------------------------------------------------------------
 /* global fail, sha256 */
-/* exported checkChecksum, readChecksum */
+/* exported checkChecksum, checkComplete, readChecksum */
 
 /**
  * @typedef {{ sha256?: string, enough: boolean, signed: string[], commission: { must_sign: number } }} Signers
@@ -8,11 +8,19 @@
  * @typedef {{ files: Map<string, Uint8Array>, audit?: Map<string, Uint8Array>, record?: { roots?: { sha256: string }[] }, root: string }} Given
  */
 
+/** What saylau prints before a checksum, and after one that it shortens. */
+const AROUND_CHECKSUM = /^sha-?256(record\.json|audit\.json|commission)?:?|(…|\.+)$/g;
+
 /**
- * Normalises a checksum that may be typed in capitals or in groups. Returns `undefined` if nothing was entered.
+ * Normalises a checksum that may be typed in capitals, in groups or with its label. Returns `undefined` if nothing was entered.
  * @param {string} [text]
  */
-const readChecksum = text => text?.replace(/\s/g, "").toLowerCase() || undefined;
+const readChecksum = text => (text?.trim() ? text.replace(/\s/g, "").toLowerCase().replace(AROUND_CHECKSUM, "") : undefined);
+
+/** Fails if `root` is only the beginning of one of the `known` checksums. @param {string} root @param {(string | undefined)[]} known */
+function checkComplete(root, known) {
+  if (known.some(digest => digest !== root && digest?.startsWith(root))) fail("checksum-incomplete", "");
+}
 
 /**
  * Fails unless `root` is the checksum of the record, of its audit, of one of its counts, or of a commission that has signed it.
@@ -25,6 +33,7 @@ function checkChecksum({ files, audit, record, root }, checks) {
   if (root === auditDigest) return { matches: "audit" };
   if (record?.roots?.some(count => count.sha256 === root)) return { matches: "count" };
   const signatures = checks.flatMap(({ id, facts }) => (id.endsWith("signatures") && facts?.sha256 === root ? [{ id, ...facts }] : []));
+  checkComplete(root, [digest, auditDigest, ...record?.roots?.map(count => count.sha256) ?? [], ...checks.map(({ facts }) => facts?.sha256)]);
   if (!signatures.length) fail("checksum-other", "record.json", root, digest ?? "");
   // Anyone can copy a published commission into a result, so only the signatures tie the result to it.
   for (const { id, enough, signed, commission } of signatures) {

@@ -170,6 +170,7 @@ function checkProof(bytes, name, { root, record, recordSha256 }) {
       if (wrong) fail("proof-sum", wrong.path, wrong.expected, wrong.found);
     }
   }
+  if (trusted !== undefined) checkComplete(trusted, [proof.root]);
   if (trusted !== undefined && trusted !== proof.root) fail("proof-trusted", `${name}: root`, trusted, proof.root);
   return { ...walked, proof, trusted: trusted !== undefined };
 }
