@@ -139,19 +139,51 @@ export async function answers({ page, work, saylau, certified, expect, same, unt
   await shows("#en .stand", "Station 4 has not reported.", "The protocol of station 3 has an error and is not counted.");
 
   /** Copies a result and changes one file. @param {string} file @param {(text: string) => string} change */
-  const edited = (file, change) => {
+  const edited = (file, change, result = counted) => {
     const copy = join(work, "edited");
-    cpSync(counted, copy, { recursive: true });
+    cpSync(result, copy, { recursive: true });
     writeFileSync(join(copy, file), change(readFileSync(join(copy, file), "utf8")));
     return copy;
   };
   for (const lineEnd of ["\n", "\r\n"]) {
     await drop(counted, "en", edited("results.csv", text => text.replace(",150,240", ",150,340").replaceAll("\n", lineEnd)));
-    await shows("#summary .failed li:first-child", ": Elm (results.csv)", "440 (in record.json)", "540 (the sum of the stations");
+    await shows("#summary .failed li:first-child", "station 2: Elm: 340 in results.csv:4, but 240 in report.html.", ": Elm (results.csv)", "440 (in record.json)", "540 (the sum of the stations");
     expect(!/record\.(?!json)|\[\d/.test((await texts("#report")).join()), "no JSON path is shown");
     await drop(counted, "en", edited("results.csv", text => text.replace(",450,440", ",1450,440").replaceAll("\n", lineEnd)));
     await shows("#summary .failed li:first-child", ": Ash (results.csv:2)", "450 (the sum of the stations", "1,450 (in this line)");
   }
+  /** Checks which figures verify.html names after an edit. @param {string} result @param {string} file @param {[string, string][]} changes @param {string[]} expected */
+  const names = async (result, file, changes, ...expected) => {
+    await drop(result, "en", edited(file, text => changes.reduce((all, change) => all.replace(...change), text), result));
+    same((await texts("#summary .failed li:first-child .edit")).map(text => text.replace("Election of the President, ", "")), expected, `the edits in ${file}`);
+  };
+  // Votes that move between stations leave every sum as it is.
+  await names(counted, "results.csv", [[",300,200", ",290,200"], [",150,240", ",160,240"]],
+    "station 1: Ash: 290 in results.csv:3, but 300 in report.html.", "station 2: Ash: 160 in results.csv:4, but 150 in report.html.");
+  same(await texts("#summary .failed li:first-child dd"), [], "the checksums beside edited figures");
+  const regions = "region,station,on_list,invalid,Ash,Elm\nNorth,1,900,4,300,200\nNorth,2,800,7,150,240\nSouth,3,700,2,110,50\nSouth,4,2500,5,1200,70\n";
+  const whole = certify("regions", regions, president);
+  await names(whole, "results.csv", [[",3,1,700,2,", ",3,1,700,9,"]], "station 3: invalid ballots: 9 in results.csv:7, but 2 in report.html.");
+  const [ofStation, ofRegion] = ["station=4", "region=South"].map((place, at) => {
+    const [election, out] = [join(work, `annulling-${at}`), join(work, `annulled-${at}`)];
+    cpSync(`${whole}-election`, election, { recursive: true });
+    const decision = `--annul ${place} --reason Opened --decided-by CEC --decided-on 2005-12-08 --provisional`;
+    same(saylau("certify", election, ...decision.split(" "), "--out", out).status, 0, `the annulment of ${place}`);
+    return out;
+  });
+  for (const annulled of [ofStation, ofRegion]) {
+    await names(annulled, "record.json", [['"Ash":1200', '"Ash":1900']], "station 4: Ash (annulled): 1,900 in record.json, but 1,200 in report.html.");
+  }
+  await names(ofStation, "record.json", [['"ballots":1275', '"ballots":1200']], "station 4: ballots found in the boxes (annulled): 1,200 in record.json, but 1,275 by the station's figures.");
+  // The report has only the sums of an annulled region, and these edits keep the station's ballots.
+  await names(ofRegion, "record.json", [['"Ash":110,"Elm":50', '"Ash":100,"Elm":60']],
+    "stations 3, 4 together: Ash (annulled): 1,300 in record.json, but 1,310 in report.html.", "stations 3, 4 together: Elm (annulled): 130 in record.json, but 120 in report.html.");
+  const damaged = edited("report.html", text => text.replace(/(id="stations">.{8})[^<]*/, "$1"));
+  writeFileSync(join(damaged, "results.csv"), readFileSync(join(counted, "results.csv"), "utf8").replace(",150,240", ",150,340"));
+  await drop(counted, "en", damaged);
+  await shows("#summary .failed li:first-child", ": Elm (results.csv)", "440 (in record.json)");
+  same(await texts(".edit"), [], "the edits that a damaged report shows");
+
   const changed = edited("results.csv", text => text.replace(",150,240", ",150,340"));
   await onEveryScreen("verify-edited", language => drop(counted, language, changed));
   await drop(counted, "en", edited("results.csv", text => text.replaceAll("\n", "\r\n")));

@@ -31,6 +31,11 @@ fn verdict_is_green_only_with_matching_checksum() {
 }
 
 #[test]
+fn edited_figure_is_named() {
+    run("edits");
+}
+
+#[test]
 fn verifiers_check_merged_stations() {
     run("secrecy");
 }

@@ -1,7 +1,7 @@
 // Holds the web verifier against the first: every election and vote of fixtures/ is certified by saylau and checked by the program of
 // verify.html; then one thing after another is made wrong in its result, and either program must refuse it for that reason.
 //
-//   SAYLAU=target/debug/saylau node tests/web_verifier/run.mjs [page|fixtures|changes|proofs|signatures|checksums|terminal|secrecy|votes|audits]...
+//   SAYLAU=target/debug/saylau node tests/web_verifier/run.mjs [page|fixtures|changes|proofs|signatures|checksums|edits|terminal|secrecy|votes|audits]...
 //
 // With WEB_VERIFIER_ALL=1 saylau is asked about every change of every fixture, and not about a share of them.
 import { spawnSync } from "node:child_process";
@@ -9,6 +9,7 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { constants, deflateRawSync } from "node:zlib";
 import { CHANGES, Result } from "./changes.mjs";
 import { ROOT, filesOf, load } from "./program.mjs";
 import { sealed } from "./seal.mjs";
@@ -183,6 +184,26 @@ function commissioned() {
   result.seal();
   return { keys, result, record: result.files.get("record.json") };
 }
+
+GROUPS.edits = () => {
+  const sample = Buffer.concat([readFileSync(join(ROOT, "Cargo.lock")), Buffer.alloc(70_000)]);
+  for (const options of [{ level: 0 }, { strategy: constants.Z_FIXED }, { level: 9 }]) {
+    const packed = deflateRawSync(sample, options), what = `edits, inflate with ${JSON.stringify(options)}`;
+    const isRefused = (/** @type {Uint8Array} */ bytes, /** @type {number} */ limit) => { try { return !Saylau.inflate(bytes, limit); } catch (error) { return error instanceof RangeError; } };
+    expect(sample.equals(Saylau.inflate(packed, sample.length)), what);
+    expect(isRefused(packed, sample.length - 1) && isRefused(packed.subarray(0, -2), sample.length), `${what}: too large or truncated`);
+  }
+  // Only the edited figure is named, so all others were read from the report correctly.
+  const election = join(work, "edits-election");
+  saylau("generate", "fixtures/history/parliament-2004", "--stations", "600", "--ballots", "none", "--out", election);
+  const released = ["majilis", "nation", "repeat-voting", "senate"].map(name => filesOf(join(ROOT, "fixtures/released/0.7.0", name, "result")));
+  for (const files of [certify(election, join(work, "edits")), ...released]) {
+    const text = Buffer.from(files.get("results.csv")).toString(), [last, figure] = /(\d+),*\n$/.exec(text);
+    const changed = new Map([...files, ["results.csv", Saylau.utf8(text.slice(0, -last.length) + last.replace(figure, `${Number(figure) + 1}`))]]);
+    const edits = mine(changed).checks.flatMap(({ difference }) => difference?.edits ?? []).map(({ where, expected, found }) => `${where} ${expected} ${found}`);
+    expect(edits.join() === `results.csv:${text.split("\n").length - 1} ${figure} ${Number(figure) + 1}`, `edits: ${edits}`);
+  }
+};
 
 GROUPS.checksums = () => {
   const { keys, result } = commissioned();

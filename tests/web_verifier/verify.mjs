@@ -43,7 +43,8 @@ if (values.json) {
     say(`${{ held: "✓", failed: "✗", "not-made": "–" }[check.state]} ${told.difference?.reason ?? told.title}: ${told.state}`);
     for (const line of told.lines) say(`    ${line}`);
     if (told.difference) {
-      const { where, expected, found } = told.difference;
+      const { edits, where, expected, found } = told.difference;
+      for (const edit of edits) say(`    ${edit}`);
       for (const [word, text] of [[words.page.where, where], [words.page.must, expected], [words.page.found, found]]) if (text !== undefined) say(`    ${word}: ${text}`);
     }
   }

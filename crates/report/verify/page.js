@@ -30,13 +30,13 @@
     if (shown) render();
   }
 
-  function difference({ reason, where, expected, found }) {
+  function difference({ reason, edits, where, expected, found }) {
     const words = WORDS[language].page;
     const list = make("dl", "difference");
     for (const [word, text] of [[words.where, where], [words.must, expected], [words.found, found]]) {
       if (text !== undefined && text !== "") list.append(make("dt", "", word), make("dd", "", `${text}`));
     }
-    return [make("p", "reason", reason), ...(list.children.length ? [list] : [])];
+    return [make("p", "reason", reason), ...edits.map(edit => make("p", "edit", edit)), ...(list.children.length ? [list] : [])];
   }
 
   function checkLine(check) {
@@ -52,7 +52,8 @@
     const box = make("div", `box ${verdict.tone}`);
     if (record) box.append(make("p", "", Saylau.tellSubject(record, language)));
     // An edited figure says more than the checksums that it breaks, so it comes first.
-    const failed = checks.filter(c => c.state === "failed").sort((a, b) => !a.difference.figure - !b.difference.figure).map(c => Saylau.tell(c, language, record));
+    const namesFigure = ({ difference: { figure, edits } }) => !!figure || edits?.length > 0;
+    const failed = checks.filter(c => c.state === "failed").sort((a, b) => namesFigure(b) - namesFigure(a)).map(c => Saylau.tell(c, language, record));
     if (failed.length) box.append(make("ul", "failed", ...failed.map(told => make("li", "", ...difference(told.difference)))));
     box.append(...verdict.lines.map(line => make("p", "", line)));
     if (notRead.length) box.append(make("p", "soft", words.notRead.replace("{list}", () => notRead.join(", "))));

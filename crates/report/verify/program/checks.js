@@ -1,21 +1,21 @@
 // ---- All of it ------------------------------------------------------------------------------------------------------------------------------
 
-/** The checks of a result in their order; `needs` are those without which one cannot be made. */
+/** The checks of a result in their order; `needs` are those without which one cannot be made, and `edits` finds the figures that made it fail. */
 const CHECKS = [
   { id: "form", run: checkForm, needs: [] },
   { id: "folder", run: checkFolder, needs: [] },
   { id: "digests", run: checkDigests, needs: ["form"] },
-  { id: "sums", run: checkSums, needs: ["form"] },
-  { id: "tree", run: checkTree, needs: ["sums"], when: r => !!r.record.roots },
+  { id: "sums", run: checkSums, needs: ["form"], edits: stationEdits },
+  { id: "tree", run: checkTree, needs: ["sums"], when: r => !!r.record.roots, edits: stationEdits },
   { id: "edition", run: checkEdition, needs: ["form"] },
-  { id: "law", run: checkLaw, needs: ["form", "edition"] },
+  { id: "law", run: checkLaw, needs: ["form", "edition"], edits: annulledEdits },
   { id: "corrections", run: checkCorrections, needs: ["sums", "edition"], when: r => !!r.record.corrections },
   { id: "findings", run: checkFindings, needs: ["form"] },
   { id: "relations", run: checkRelations, needs: ["sums", "findings"] },
   { id: "secrecy", run: checkSecrecy, needs: ["sums", "findings"], when: r => r.record.secrecy.min_ballots.some(n => n > 0) || r.findings.some(ofSecrecy) },
   { id: "rejected", run: checkRejected, needs: ["form"] },
   { id: "certified", run: checkCertified, needs: ["form", "findings"] },
-  { id: "report", run: checkReport, needs: ["sums", "law"] },
+  { id: "report", run: checkReport, needs: ["sums", "law"], edits: annulledEdits },
   { id: "signatures", run: checkSignatures, needs: ["form"], when: r => !!r.record.commission || [...r.files.keys()].some(n => n.startsWith("signatures/")) },
 ];
 
@@ -42,11 +42,12 @@ function* checkResult({ files, schema, voteSchema, inputs = new Map(), proofs = 
   const result = { files, schema, voteSchema, audit, root, vote: isVote(files) };
   const states = {}, checks = [];
   const kept = check => { checks.push(check); return check; };
-  for (const { id, run, needs, when } of result.vote ? VOTE_CHECKS : CHECKS) {
+  for (const { id, run, needs, when, edits } of result.vote ? VOTE_CHECKS : CHECKS) {
     const unmet = needs.find(n => states[n] !== "held");
     let check = unmet ? { state: "not-made", why: "needs", needs: unmet } : when && !when(result) ? { state: "not-made", why: `no-${id}` } : made(run, result);
     // The check of the folder has already named the missing files.
     if (check.difference?.reason === "file-missing" && missingFiles(checks)) check = { state: "not-made", why: "file-missing" };
+    if (check.difference && edits) check.difference.edits = editsOf(result, edits);
     states[id] = check.state;
     yield kept({ id, ...check });
   }

@@ -27,6 +27,7 @@ declare function outcomeOf<T>(c: RankedCase, decide: () => T): T | { kind: "unre
 declare const RECORD_FORMAT: string;
 declare function shape(schema: object, root: object, value: unknown, path: string): object | undefined;
 declare function utf8(text: string): Uint8Array;
+declare function atob(text: string): string;
 declare function decode(bytes: Uint8Array): string;
 declare function withLineFeeds(bytes: Uint8Array): Uint8Array;
 declare const OUTCOME_CSV: string;

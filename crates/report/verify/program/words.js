@@ -24,6 +24,10 @@ const WORDS = {
       open: "Шешілмеді", provisional: "Алдын ала санау", unofficial: "Ресми емес санау", counted: "Түпкілікті санау, қол қойылмаған", byHand: "Түпкілікті санау; қол қағаз хаттамаға қойылады",
     },
     figure: { stations: "учаске саны", recorded: "{n} (record.json файлында)", added: "{n} (results.csv учаскелерінің қосындысы)", written: "{n} (осы жолда)" },
+    edits: {
+      one: "{list} учаскесі", several: "{list} учаскелері бірге", station: "{figure}: {where} жолында — {found}, ал report.html файлында — {expected}.",
+      annulled: "{figure} (күші жойылған): record.json файлында — {found}, ал report.html файлында — {expected}.", derived: "{figure} (күші жойылған): record.json файлында — {found}, ал учаскенің сандары бойынша — {expected}.",
+    },
     verdict: {
       pageUnchecked: "report.html бетінің толық мәтіні тексерілген жоқ. Осы беттегі қорытындыға сүйеніңіз.",
       missing: "Кейбір файлдар жоқ. Нәтиженің қалтасын толық әкеліңіз", incomplete: "Сіз берген деректердің бәрі тексерілген жоқ", figuresOnly: "Сіз жазған бақылау сомасы тек сандарды растайды",
@@ -145,6 +149,10 @@ const WORDS = {
       open: "Не решено", provisional: "Предварительный подсчёт", unofficial: "Неофициальный подсчёт", counted: "Окончательный подсчёт, не подписан", byHand: "Окончательный подсчёт; подписи ставятся на бумажном протоколе",
     },
     figure: { stations: "число участков", recorded: "{n} (в record.json)", added: "{n} (сумма участков в results.csv)", written: "{n} (в этой строке)" },
+    edits: {
+      one: "участок {list}", several: "участки {list} вместе", station: "{figure}: в {where} — {found}, а в report.html — {expected}.",
+      annulled: "{figure} (аннулировано): в record.json — {found}, а в report.html — {expected}.", derived: "{figure} (аннулировано): в record.json — {found}, а по числам участка — {expected}.",
+    },
     verdict: {
       pageUnchecked: "Полный текст report.html не проверен. Полагайтесь на исход, указанный на этой странице.",
       missing: "Не хватает файлов. Перетащите папку результата целиком", incomplete: "Проверено не всё, что вы передали", figuresOnly: "Ваша контрольная сумма подтверждает только числа",
@@ -266,6 +274,10 @@ const WORDS = {
       open: "Not decided", provisional: "Provisional count", unofficial: "Unofficial count", counted: "Final count, not signed", byHand: "Final count; signatures go on the printed protocol",
     },
     figure: { stations: "number of stations", recorded: "{n} (in record.json)", added: "{n} (the sum of the stations in results.csv)", written: "{n} (in this line)" },
+    edits: {
+      one: "station {list}", several: "stations {list} together", station: "{figure}: {found} in {where}, but {expected} in report.html.",
+      annulled: "{figure} (annulled): {found} in record.json, but {expected} in report.html.", derived: "{figure} (annulled): {found} in record.json, but {expected} by the station's figures.",
+    },
     verdict: {
       pageUnchecked: "The full text of report.html was not checked. Rely on the outcome that this page shows.",
       missing: "Files are missing. Drop the whole folder of the result", incomplete: "Not everything that you gave was checked", figuresOnly: "Your checksum confirms only the figures",
@@ -411,10 +423,13 @@ function tell(check, language, record) {
     const said = [due, stands].map(outcome => tellOutcome(outcome, place, language));
     if (said[0] !== said[1]) [expected, found] = said;
   }
+  const edits = record ? difference?.edits?.map(edit => tellEdit(edit, record, language)) ?? [] : [];
+  // A checksum adds nothing to the figures that have changed it.
+  if (edits.length && (check.id === "tree" || where === "report.html: SHA-256")) [where, expected, found] = [];
   if (difference?.votes) [expected, found] = difference.votes.map(outcome => words.votes[outcome]);
   return {
     title: check.name ? `${title} (${check.name})` : title, state: words.page[check.state === "not-made" ? "notMade" : check.state], lines,
-    difference: difference && { reason: words.reasons[difference.reason] ?? difference.reason, where, expected, found },
+    difference: difference && { reason: words.reasons[difference.reason] ?? difference.reason, edits, where, expected, found },
   };
 }
 
@@ -422,10 +437,17 @@ function tell(check, language, record) {
 const contestTitle = (contest, { contests, title }, language) => named_(contests.length === 1 && contest.title.en === contest.id ? title : contest.title, language) || contest.id;
 
 /** Names a figure of results.csv by its contest, its place, and its candidate or line of the protocol. */
-function tellFigure({ contest, place, region, option, account }, { election }, language) {
+function tellFigure({ contest, place, region, stations, option, account }, { election }, language) {
   const words = WORDS[language], name = named => named && (named_(named.name, language) || named.id);
   const places = [place?.id === "nation" ? undefined : name(place), name(election.regions.find(({ id }) => id === region)) ?? region];
+  if (stations) places.push(fill(words.edits[stations.length > 1 ? "several" : "one"], { list: stations.join(", ") }));
   return `${[contestTitle(contest, election, language), ...places].filter(Boolean).join(", ")}: ${name(option) ?? words.accounts[account] ?? words.figure.stations}`;
+}
+
+/** Names an edited figure with both of its values. @param {Edit} edit @param {object} record @param {string} language */
+function tellEdit(edit, record, language) {
+  const [found, expected] = [edit.found, edit.expected].map(figure => grouped(figure ?? "–", language));
+  return fill(WORDS[language].edits[edit.kind], { figure: tellFigure(edit, record, language), where: edit.where, found, expected });
 }
 
 function tellSignatures(facts, words, language) {
