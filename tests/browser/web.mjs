@@ -356,6 +356,28 @@ test("what was said of the first round does not touch other columns of a runoff 
   assert.deepEqual(await votes(), ["Ash 600", "Elm 500", "Fir 205", "Ash 635", "Elm 640"]);
 });
 
+test("the answers outlast a dropped runoff, but not more votes of the same round", async () => {
+  await page.add(file("first.csv", "candidate,votes\nAsh,40\nElm,30\nFir,20\nF. Fir,10\n"));
+  await page.fill({ kind: "president", date: "2005-12-04" });
+  await sayOf("F. Fir", "=Fir");
+  await answer("--lot");
+  await clickOn("#confirm-paper");
+  const answers = await page.text("#choices");
+  const rival = /--lot \S*(Elm|Fir)/i.exec(await page.text("#command"))[1];
+  const second = file("second.csv", `candidate,votes\nAsh,45\n${rival},55\n`);
+  for (const reply of ["#leave-out", "#is-runoff"]) {
+    await page.add(second);
+    assert.deepEqual([await page.has("#ask-runoff"), await page.has("#files .notice"), await page.has("#save-result")], [true, false, false]);
+    await clickOn(reply);
+    assert.equal(await page.text("#choices"), answers);
+  }
+  await page.fill({ "second-date": "2005-12-18" });
+  assert.deepEqual((await sameAsTheCommand()).outcomes[1].elected, [rival]);
+  await page.add(file("late.csv", "candidate,votes\nAsh,4\nElm,3\n"));
+  await clickOn("#is-same-round");
+  assert.deepEqual([await page.has("#choices"), await page.has("#files .notice")], [false, true]);
+});
+
 test("a file of ballots is made the runoff by its menu", async () => {
   await page.add(fixture("examples/president/second.csv", "second.csv"), fixture("examples/president/ballots.csv", "ballots.csv"));
   await page.fill(PRESIDENT);

@@ -116,8 +116,8 @@ export function isRequired(name) {
 /** The required fields that are empty. Only a count shows whether the seats of lists are in a column instead. */
 export const lackingFields = () => fieldNames().filter(name => isRequired(name) && !election.fields[name] && !(name === "seats" && election.fields.rule === "party-list"));
 
-/** The files that were added to a stored election, and may be its runoff or more votes of the same round. */
-export const possibleRunoffs = () => storedElection() ? used("votes").filter(item => item.mayBeRunoff) : [];
+/** The files that were added to a stored election or after answers, and may be the runoff or more votes of the same round. */
+export const possibleRunoffs = () => used("votes").filter(item => item.mayBeRunoff);
 
 /** A use that several files have, where only one would be read. */
 export const contestedUse = () => ONE_FILE.find(use => allItems().filter(item => item.use === use).length > 1);
@@ -133,12 +133,14 @@ export function withdraw(setting) {
   election.choices = election.choices.filter(({ options }) => options.length > 1 || !replaces(setting, options[0]));
 }
 
+/** Control figures are from the paper protocols, and often the reason why a file is added. @param {Choice} choice */
+export const outlastsVotes = choice => gives(choice, "expect");
+
 /** What was answered about other files does not hold for these. @param {string[]} uses The uses whose files have changed. */
 export function forgetAnswers(uses) {
   const before = election.choices.length;
   const forget = (/** @type {string[]} */ ...names) => { election.choices = election.choices.filter(choice => !gives(choice, ...names)); };
-  // Control figures are from the paper protocols, and often the reason why a file is added.
-  if (uses.includes("votes")) election.choices = election.choices.filter(choice => gives(choice, "expect"));
+  if (uses.includes("votes")) election.choices = election.choices.filter(outlastsVotes);
   if (uses.some(use => !["result", "key", "commission"].includes(use))) forget("accept");
   if (uses.includes("corrections")) forget("lot", "ruling");
   if (uses.includes("candidates")) forget("candidates");

@@ -1,7 +1,7 @@
 // What the page knows, and every way in which that changes. Each change counts again, and takes the former result away at once.
 import { ask, cancel, embedded } from "./counter.js";
 import { holds, itemsOf, partOf } from "./dropped.js";
-import { USES, addsUp, agenda, allItems, command, contestedUse, election, fieldNames, filesOf, forgetAnswers, gives, lackingFields, namedIn, numberOf, possibleRunoffs, questionFieldNames, sent, sentFile, storedElection, used, withdraw } from "./election.js";
+import { USES, addsUp, agenda, allItems, command, contestedUse, election, fieldNames, filesOf, forgetAnswers, gives, isNewCount, lackingFields, namedIn, numberOf, outlastsVotes, possibleRunoffs, questionFieldNames, sent, sentFile, storedElection, used, withdraw } from "./election.js";
 import { seatColumns } from "./seats.js";
 import { words } from "./words.js";
 
@@ -119,9 +119,14 @@ export function unusedItems() {
   return election.items.filter(({ members }) => !members.some(({ blob }) => opened.has(numberOf(blob))));
 }
 
+/** The use of an item, unless the user is still to say which round it is of. @param {Item} item */
+const settledUse = ({ use, mayBeRunoff }) => mayBeRunoff && use === "votes" ? [] : [use];
+
 /** @param {string[]} uses */
 function filesChanged(uses) {
   if (election.items.length === 0 && election.isExample) reset();
+  // There is no runoff without a first round.
+  if (used("votes").every(item => item.mayBeRunoff)) for (const item of used("votes")) item.mayBeRunoff = false;
   if (forgetAnswers(uses)) state.notices.push(() => words().answersForgotten);
   tell("files");
   return recount();
@@ -172,6 +177,7 @@ export async function addFiles(members, use) {
     item.use = election.items.find(old => old.name === item.name && old.part === item.part)?.use ?? item.use;
   }
   const isReplaced = (/** @type {Item} */ old) => added.some(item => item.use === old.use && ((item.name === old.name && item.part === old.part) || item.use === "result"));
+  const replacesVotes = used("votes").some(old => !old.mayBeRunoff && isReplaced(old));
   for (const { name } of election.items.filter(isReplaced)) state.notices.push(() => words().replaced({ name }));
   election.items = election.items.filter(old => !isReplaced(old));
   for (const item of added) {
@@ -181,8 +187,10 @@ export async function addFiles(members, use) {
     election.items.push(item);
   }
   const stored = storedElection();
-  for (const item of stored && added.includes(stored) ? election.items : added) item.mayBeRunoff = !!stored && item !== stored && !item.part;
-  await filesChanged(added.map(item => item.use));
+  // More votes of the same round would withdraw the answers, and a runoff does not.
+  const risksAnswers = isNewCount() && !replacesVotes && !election.choices.every(outlastsVotes);
+  for (const item of stored && added.includes(stored) ? election.items : added) item.mayBeRunoff = (!!stored || risksAnswers) && item !== stored && !item.part;
+  await filesChanged([...added.flatMap(settledUse), ...replacesVotes ? ["votes"] : []]);
 }
 
 /** Listing a large folder takes a while, and the former result must not be taken for the new one meanwhile. @param {Promise<Member[]>} listed */
@@ -200,7 +208,7 @@ export async function addDropped(listed) {
 
 /** @param {Item} item @param {string} [use] Without one the item is removed. */
 export function setUse(item, use) {
-  const uses = [item.use, use ?? item.use];
+  const uses = [...settledUse(item), ...use ? [use] : []];
   state.notices = [];
   if (use) Object.assign(item, { use, mayBeRunoff: false });
   else election.items = election.items.filter(other => other !== item);
