@@ -788,6 +788,20 @@ test("other lists, seats by district, a national threshold and a coalition's own
   assert.deepEqual(won, [["Ash 8", "Elm 4"], ["Ash 1", "Elm 2"]]);
 });
 
+test("the menu of a name gives its votes to other lists, which win no seat", async () => {
+  await page.add(file("lists.csv", "party,votes\nAsh,500\nElm,210\nMinor,200\nSmall,90\n"));
+  await page.fill({ kind: "custom", rule: "party-list", seats: "10", date: "2024-06-09" });
+  await sayOf("Small", "=Minor");
+  await sayOf("Minor", "others");
+  assert.deepEqual(await page.value("[...document.querySelectorAll('[data-name=Minor]')].map(menu => menu.selectedOptions[0].text)"), ["Other lists or candidates"]);
+  await clickOn("#confirm-paper");
+  const won = async () => (await sameAsTheCommand()).outcomes[0].seats.filter(({ seats }) => seats > 0).map(({ option, seats }) => `${option} ${seats}`).toSorted();
+  assert.deepEqual(await won(), ["Ash 7", "Elm 3"]);
+  assert.match(await page.text("#command"), /--same Small=Minor --others Minor/);
+  await sayOf("Minor", "candidate");
+  assert.deepEqual(await won(), ["Ash 5", "Elm 2", "Minor 3"]);
+});
+
 test("a rule of one's own, a spelling set right, a provisional count, and two names drawn at once", async () => {
   await page.add(file("board.csv", "station,candidate,votes\n1,Ash,27\n1,Oak,3\n1,Elm,20\n1,Fir,22\n2,Ash,20\n2,Elm,27\n2,Pine,5\n2,Fir,25\n"));
   await page.fill({ kind: "custom", rule: "plurality", seats: "2", date: "2024-06-09" });

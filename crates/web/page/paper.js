@@ -17,13 +17,16 @@ const countedPaper = ({ contest, constituency }) => state.reply?.contests?.find(
 /** @param {Paper} paper */
 const optionsOf = paper => countedPaper(paper)?.options ?? [];
 
-/** The name that an answer takes off the ballot paper, and its entry in the menu. @param {Choice} choice @returns {Fate | undefined} */
+/** The name that an answer takes off the ballot paper or gives to other lists, and its entry in the menu. @param {Choice} choice @returns {Fate | undefined} */
 function fateOf({ fate, options: [[option, value], ...more] }) {
   if (fate || more.length > 0) return fate;
   const [name, other] = sides(value);
   if (option === "same" && name !== other) return { name, is: `=${other}` };
+  if (option === "others") return { name: value, is: "others" };
   return option === "invalid" ? { name: value, is: "spoilt" } : undefined;
 }
+
+const givenFates = () => election.choices.flatMap(choice => fateOf(choice) ?? []);
 
 /** The options that leave out the column or the rows of a name. @param {string} name @param {Table[]} tables */
 function leavingOut(name, tables) {
@@ -49,10 +52,10 @@ const isAbout = (choice, name) => fateOf(choice)?.name === name || choice.option
 /** @param {string} name @param {string} is @param {Table[]} tables */
 function giveFate(name, is, tables) {
   const against = state.reply?.reading?.papers.flatMap(optionsOf).find(({ role }) => role === "against-all")?.name.en ?? words().headers.against;
-  // Its other spellings go where it goes.
-  const names = [name, ...election.choices.flatMap(choice => fateOf(choice) ?? []).filter(fate => fate.is === `=${name}`).map(fate => fate.name)];
+  // If it leaves the ballot paper, its other spellings go where it goes.
+  const names = [name, ...["candidate", "others"].includes(is) ? [] : givenFates().filter(fate => fate.is === `=${name}`).map(fate => fate.name)];
   /** @param {string} one @returns {Setting[]} */
-  const said = one => is === "candidate" ? [] : is === "spoilt" ? [["invalid", one]] : is === "out" ? leavingOut(one, tables)
+  const said = one => is === "candidate" ? [] : is === "others" ? [["others", one]] : is === "spoilt" ? [["invalid", one]] : is === "out" ? leavingOut(one, tables)
     : [["same", `${one}=${is === "against-all" ? against : is.slice(1)}`]];
   reread(names.map(one => ({ options: said(one), fate: { name: one, is } })), choice => names.some(one => isAbout(choice, one)));
 }
@@ -63,7 +66,7 @@ export const fateLabel = is => is.startsWith("=") ? words().sameAs({ name: is.sl
 /** @param {Fate} fate @param {string[]} others @param {Table[]} tables @param {string} id */
 function fateMenu({ name, is }, others, tables, id, isList = false) {
   const out = leavingOut(name, tables).length > 0 ? ["out"] : [];
-  const all = new Set(["candidate", "spoilt", "against-all", ...out, ...others.filter(other => other !== name).slice(0, NAMESAKES).map(other => `=${other}`), is]);
+  const all = new Set(["candidate", "spoilt", "against-all", "others", ...out, ...others.filter(other => other !== name).slice(0, NAMESAKES).map(other => `=${other}`), is]);
   const label = (/** @type {string} */ one) => isList && one === "candidate" ? words().aList : fateLabel(one);
   return menu([...all].map(one => [one, label(one)]), is, one => giveFate(name, one, tables), { id, "data-name": name, "aria-label": words().fateOf({ name }) });
 }
@@ -114,7 +117,7 @@ function contestsView(papers, tables) {
 
 /** @param {string[]} names @param {Table[]} tables */
 function takenOffView(names, tables) {
-  const fates = election.choices.flatMap(choice => fateOf(choice) ?? []);
+  const fates = givenFates();
   return fates.length > 0 && h("table", { class: "taken-off" }, h("caption", {}, words().takenOff), h("tbody", {}, fates.map((fate, at) =>
     h("tr", {}, h("th", { scope: "row" }, fate.name), h("td", { class: "fate" }, fateMenu(fate, names, tables, `taken-off-${at}`))))));
 }

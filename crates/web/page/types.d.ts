@@ -83,7 +83,7 @@ interface Item { name: string; isFolder: boolean; members: Member[]; use: string
 /** What a person chose in the second step. `meaning` is the program's word for it, where it was the answer to a question. */
 interface Choice { columns?: { headers: string; areCounted: boolean }; options: Setting[]; meaning?: Worded; fate?: Fate }
 
-/** What a name stands for: `candidate`, `spoilt`, `against-all`, `out`, or `=` and another name. */
+/** What a name stands for: `candidate`, `spoilt`, `against-all`, `others`, `out`, or `=` and another name. */
 interface Fate { name: string; is: string }
 
 /** A table as it is shown. A column has no role while a question stands in the way of the reading. */

@@ -216,6 +216,7 @@ fates =
     .candidate = Candidate
     .spoilt = Spoilt ballots
     .against-all = Against all
+    .others = Other lists or candidates
     .out = Leave out
 abstained = Abstained
 aList = Party list

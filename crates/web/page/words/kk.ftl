@@ -206,6 +206,7 @@ fates =
     .candidate = Кандидат
     .spoilt = Жарамсыз
     .against-all = Бәріне қарсы
+    .others = Басқа тізімдер немесе кандидаттар
     .out = Санамау
 abstained = Қалыс қалды
 aList = Тізім

@@ -218,6 +218,7 @@ fates =
     .candidate = Кандидат
     .spoilt = Недействительные
     .against-all = Против всех
+    .others = Прочие списки или кандидаты
     .out = Не учитывать
 abstained = Воздержались
 aList = Список
