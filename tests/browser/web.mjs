@@ -264,6 +264,19 @@ test("the menu above a column counts again", async () => {
   assert.match(readFileSync(join(written, "results.csv"), "utf8"), /,b,/);
 });
 
+for (const [filter, row] of [["skip", 2], ["only", 1]]) {
+  test(`a column that selects rows by --${filter} is not called unused`, async () => {
+    const rows = Array.from({ length: 100 }, (_, at) => `${at + 1},${at % 5 < 3 ? "Ash" : "Elm"},${"ab"[at % 2]},${"xyz"[at % 3]}\n`);
+    await page.add(file("box.csv", `ballot,choice,batch,tray\n${rows.join("")}`));
+    await page.fill(PRESIDENT);
+    await page.click(cell(0, row, 3));
+    await clickOn(`#rows-${filter}`);
+    assert.deepEqual(await votes(), ["Ash 30", "Elm 20"]);
+    assert.deepEqual(await page.value("[...document.querySelectorAll('.role span')].slice(2).map(label => label.textContent)"), ["Selects rows", "Not used"]);
+    assert.deepEqual((await cards()).match(/“\w+” is not used|Not used: .*?\./g), ["“tray” is not used", "Not used: “tray”."]);
+  });
+}
+
 const NAMES = { Ахметов: [400, 410], Берикова: [300, 0], "Б. С.": [0, 280], Никто: [11, 9], Прочерк: [4, 2], "Петренко": [150, 120] };
 for (const [shape, text] of Object.entries({
   rows: ["Участок;Кандидат;Голоса", ...[0, 1].flatMap(at => Object.entries(NAMES).filter(([, figures]) => figures[at] > 0).map(([name, figures]) => `${at + 1};${name};${figures[at]}`))],

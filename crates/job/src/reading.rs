@@ -74,7 +74,7 @@ impl From<&import::Reading> for Reading {
             };
             columns.extend(table.columns.iter().map(|column| Column { file: file.clone(), reading: column.clone() }));
         }
-        let unused = columns.iter().filter(|column| column.reading.role.is_none() && !column.header().is_empty());
+        let unused = columns.iter().filter(|column| column.reading.is_unused());
         let note = |column: &Column| msg!("table-column-unused", file = column.file, header = column.header());
         Self {
             lines: reading.lines(),

@@ -34,7 +34,7 @@ function roleView(table, column) {
   const given = election.choices.map(choice => roleGiven(choice, column)).findLast(Boolean);
   const [role, isGuessed] = [given ?? column.role, !given && column.guessed];
   const usual = table.areTotals || !column.role ? USUAL_ROLES : USUAL_OF_BALLOTS;
-  const called = (/** @type {string} */ one) => one ? labelOf(w.roles, one) : w.automatic;
+  const called = (/** @type {string} */ one) => one === "none" && column.isFilter ? w.selectsRows : one ? labelOf(w.roles, one) : w.automatic;
   const select = menu(usual.map(one => [one, called(one)]), role, one => giveRole(table, column, one), {
     id: `role-${table.number}-${column.position}`,
     "aria-label": w.roleOf({ column: column.header || `${column.position}` }) + (isGuessed ? `, ${w.guessed}` : ""),
@@ -44,7 +44,7 @@ function roleView(table, column) {
   select.append(h("optgroup", { label: w.otherRoles }, others.map(value => h("option", { value, selected: value === role }, called(value)))));
   select.value = role;
   // A menu cannot break its line, so it lies unseen above a label that can.
-  return h("td", {}, h("div", { class: `role ${isGuessed ? "guessed" : ""} ${["", "none"].includes(role) ? "idle" : ""}` },
+  return h("td", {}, h("div", { class: `role ${isGuessed ? "guessed" : ""} ${["", "none"].includes(role) && !column.isFilter ? "idle" : ""}` },
     h("span", { "aria-hidden": "true" }, role ? called(role) : w.choose, isGuessed && "?"), select));
 }
 
@@ -55,7 +55,7 @@ function rowView(table, row, columns, spots) {
   /** @param {Column} column */
   const cell = column => {
     const [text, figure] = [row.cells[column.position - 1], figureAt(figures, row, column)];
-    const mark = spots.some(spot => spot.column === column) ? "doubted" : column.role === "none" && "idle";
+    const mark = spots.some(spot => spot.column === column) ? "doubted" : column.role === "none" && !column.isFilter && "idle";
     return h("td", { class: mark, title: text, click: () => openCell({ table, row, column }) },
       figure && figure.value !== figure.written ? [h("del", {}, text), " ", h("ins", {}, `${figure.value}`)] : text);
   };

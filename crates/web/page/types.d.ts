@@ -25,7 +25,7 @@ type Asked =
   | { to: "verify"; result: SentFile[]; election: Sent | null };
 
 interface Lists { version: string; kinds: string[]; laws: string[]; rules: string[]; roles: string[] }
-interface Column { position: number; header: string; role: string; guessed: boolean }
+interface Column { position: number; header: string; role: string; guessed: boolean; isFilter: boolean }
 interface Row { file: string; line: number; takenFor: string; station: string; cells: string[] }
 /** One of several questions on a ballot. */
 interface Asking { title: string; isMotion: boolean }

@@ -65,7 +65,7 @@ fn table(table: &TableReading) -> Value {
     let is_truncated = table.files.len() > 1 || table.rows.len() >= PREVIEW_ROWS || has_gap;
     let column = |column: &ColumnReading| {
         let role = column.role.map_or(if table.shape.is_some() { "none" } else { "" }, Role::name);
-        json!({ "position": column.position, "header": column.header, "role": role, "guessed": column.is_inferred })
+        json!({ "position": column.position, "header": column.header, "role": role, "guessed": column.is_inferred, "isFilter": column.is_filter })
     };
     let row = |row: &RowReading| {
         let names = columns.iter().zip(&row.cells).filter(|(column, _)| column.role == Some(Role::Station));

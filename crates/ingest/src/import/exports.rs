@@ -567,6 +567,11 @@ impl Export {
                 header: self.headers[column].clone(),
                 role: self.roles[column].or(Some(Role::None)),
                 is_inferred: false,
+                is_filter: self
+                    .surveys
+                    .iter()
+                    .flat_map(|survey| filters(survey, request))
+                    .any(|(header, _)| *header == self.headers[column]),
                 samples: values
                     .take(if self.roles[column] == Some(Role::Ballot) { 0 } else { 3 })
                     .map(str::to_owned)

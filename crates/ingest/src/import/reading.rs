@@ -85,8 +85,17 @@ pub struct ColumnReading {
     /// Whether the role comes from the dictionary or the figures, rather than from an option, a documented header or
     /// the ballot paper.
     pub is_inferred: bool,
+    /// Whether `--skip` or `--only` selects rows by this column.
+    pub is_filter: bool,
     /// The first distinct values. Empty if they may identify a voter.
     pub samples: Vec<String>,
+}
+
+impl ColumnReading {
+    /// Returns `true` if the column has a header, but neither has a role nor selects rows.
+    pub fn is_unused(&self) -> bool {
+        self.role.is_none() && !self.is_filter && !self.header.is_empty()
+    }
 }
 
 /// A row with its classification.
@@ -110,6 +119,9 @@ impl Reading {
         for tables in layouts {
             let (head, mut new) = (&tables[0].head, TableReading::new(tables[0]));
             new.questions = questions(tables[0], request);
+            for (index, column) in new.columns.iter_mut().enumerate() {
+                column.is_filter = selects_rows(tables[0], index, request);
+            }
             new.files = tables.into_iter().map(Table::name).collect();
             if listed_files.insert(&*head.path) {
                 new.sheets = head.path.sheet_names(&OpenSettings { sheet: None, ..head.opening.clone() });
@@ -177,12 +189,8 @@ impl Reading {
                 )
             };
             let inferred = inferred.chunk_by(|left, right| left.role == right.role).map(role).collect::<Vec<_>>();
-            let unused: Vec<&str> = table
-                .columns
-                .iter()
-                .filter(|column| column.role.is_none() && !column.header.is_empty())
-                .map(|column| column.header.as_str())
-                .collect();
+            let unused: Vec<&str> =
+                table.columns.iter().filter(|column| column.is_unused()).map(|column| column.header.as_str()).collect();
             let own = [
                 (!inferred.is_empty()).then(|| msg!("inspect-detected-columns", columns = joined(inferred, "; "))),
                 (!unused.is_empty()).then(|| msg!("inspect-unused-columns", columns = listed(unused))),
@@ -191,6 +199,12 @@ impl Reading {
         }
         lines.iter().chain(&self.notes).map(printable).collect()
     }
+}
+
+/// Returns `true` if the user selects rows by `column`. The filters that drop the lines below a table do not count.
+fn selects_rows(table: &Table, column: usize, request: &Request) -> bool {
+    table.filters.iter().any(|(own, filter)| *own == column && request.reading.filters.contains(filter))
+        || table.skipped.iter().any(|(own, _)| *own == column)
 }
 
 fn questions(table: &Table, request: &Request) -> Vec<QuestionReading> {
@@ -231,6 +245,7 @@ impl TableReading {
                 header: table.headers[column].clone(),
                 role,
                 is_inferred: table.is_inferred[column],
+                is_filter: false,
                 samples: values.take(SAMPLES).map(|value| value.text.into_owned()).collect(),
             }
         };

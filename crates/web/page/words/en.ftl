@@ -126,6 +126,7 @@ readingWaits = You will see here how your ballots or totals were read.
 contested = Only one file can be “{ $use }”. Remove the others, or say what else they hold.
 roleOf = Role of the column { $column }
 automatic = Automatic
+selectsRows = Selects rows
 roles =
     .seats = Seats
     .station = Station
