@@ -645,6 +645,19 @@ test("undoing one correction of a station leaves the others", async () => {
   assert.deepEqual(await votes(), ["Ash 442", "Elm 325"]);
 });
 
+test("undoing the first correction of a cell that is not a number keeps the second", async () => {
+  await page.add(file("votes.csv", "station,Ash,Elm\n1,400,300\n2,4O,25\n"));
+  await page.fill(PRESIDENT);
+  for (const figure of [41, 42]) {
+    await page.click(cell(0, 2, 2));
+    await correct(".meant", figure);
+  }
+  await clickOn("#corrections button");
+  assert.match(await page.text("#corrections"), /^Station 2 · Ash: 4O → 42[^→]*$/);
+  await sameAsTheCommand();
+  assert.deepEqual(await votes(), ["Ash 442", "Elm 325"]);
+});
+
 test("a correction that does not match a replaced file can be dropped", async () => {
   await page.add(file("votes.csv", "station,Ash,Elm\n1,400,300\n2,40,25\n"));
   await page.fill(PRESIDENT);

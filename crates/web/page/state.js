@@ -285,8 +285,10 @@ export function setCorrections(corrections) {
 /** Takes back one correction. The next one of the same figure then starts from this one's old value. @param {Correction} undone */
 export function undoCorrection(undone) {
   const all = election.corrections;
-  const keys = /** @type {const} */ (["contest", "constituency", "station", "figure"]);
-  const next = all.slice(all.indexOf(undone) + 1).find(other => keys.every(key => other[key] === undone[key]) && typeof other.old === "number");
+  const keys = /** @type {const} */ (["contest", "station", "figure"]);
+  // The correction of a cell that is not a number may name no constituency.
+  const isOfSameFigure = (/** @type {Correction} */ other) => keys.every(key => other[key] === undone[key]) && ["", other.constituency].includes(undone.constituency);
+  const next = all.slice(all.indexOf(undone) + 1).find(other => isOfSameFigure(other) && typeof other.old === "number");
   const rebased = all.map(one => one === next ? { ...one, old: undone.old } : one);
   return setCorrections(rebased.filter(one => one !== undone && one.old !== one.new));
 }
