@@ -243,6 +243,17 @@ test("a status column is settled by a click, and the answer can be taken back", 
   assert.equal(await page.has("#save-result"), false);
 });
 
+test("a question names its file and line below its text", async () => {
+  await page.add(file("box 1.csv", BOX));
+  await page.fill(PRESIDENT);
+  for (const [language, place] of [["kk", /^box 1\.csv, 3-жол$/], ["ru", /^box 1\.csv, строка 3$/], ["en", /^box 1\.csv, line 3$/]]) {
+    await page.click(`#language-${language}`);
+    await page.awaits(`html[lang=${language}]`);
+    for (const selector of [".question p", "#spoken"]) assert.match(await page.text(selector), /^(?!.*\.csv).*cancelled/);
+    assert.match(await page.text(".question .place"), place);
+  }
+});
+
 test("giving a column the role Status still asks about cancelled ballots", async () => {
   await page.add(file("box.csv", BOX.replace("status", "remark")));
   await page.fill(PRESIDENT);

@@ -1,5 +1,5 @@
 // Questions and findings with their answers as buttons, and what has been answered.
-import { meaningOf, offeredBy, onThePage, told } from "./advice.js";
+import { meaningOf, offeredBy, onThePage, told, withControls } from "./advice.js";
 import { leadView } from "./corrections.js";
 import { button, field, form, h, menu } from "./dom.js";
 import { USES, chosenValue, election, gives, typed, used } from "./election.js";
@@ -88,6 +88,12 @@ function severalView({ answers, choose: number }) {
   return [answers.map(answer => h("label", { class: "tick" }, h("input", { type: "checkbox", change: () => tick(answer) }), answer.meaning[language()])), confirm];
 }
 
+/** The file, its line or the option that a question is about. @param {string} place */
+function placeView(place) {
+  const [, file, line] = /^(.+):(\d+)$/.exec(place) ?? [];
+  return h("small", { class: "place" }, file ? words().place({ file, line }) : withControls(place));
+}
+
 /** @param {Question} question */
 export function questionView(question) {
   const text = question.answers.some(one => gives(one, "lower-commissions")) ? words().whoSigns : question.text[language()];
@@ -102,7 +108,8 @@ export function questionView(question) {
     answers.push({ options: [["replace", "yes"], ["reason", "TEXT"], ["decided-by", "TEXT"], ["decided-on", "DAY"]], meaning: NO_WORDS, complete: false });
   }
   const buttons = question.choose > 1 ? severalView(question) : answers.toSorted((one, other) => +other.complete - +one.complete).map(answerView);
-  return h("div", { class: "card question", role: "group", "aria-label": told(text) }, h("p", {}, told(text)), answers.length > 0 && h("div", { class: "answers" }, buttons));
+  return h("div", { class: "card question", role: "group", "aria-label": told(text) },
+    h("p", {}, told(text)), question.place && placeView(question.place), answers.length > 0 && h("div", { class: "answers" }, buttons));
 }
 
 /** A question that the page asks itself. @param {string} id @param {string} text @param {HTMLElement[]} buttons */

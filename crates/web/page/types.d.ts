@@ -40,7 +40,7 @@ interface Finding {
 interface Warnings { count: number; first: Finding[] }
 interface Reading { tables: ReadTable[]; papers: Paper[]; looseEnds: Finding[]; lines: Worded; namesVoters: boolean; decimals: number }
 interface Answer { options: Setting[]; meaning: Worded; complete: boolean }
-interface Question { text: Worded; choose: number; answers: Answer[] }
+interface Question { text: Worded; place: string | null; choose: number; answers: Answer[] }
 interface InputError { text: Worded; help: Worded; file: string; line: number | null; written: string | null; sheets: string[] }
 interface Refusal {
   text: Worded; further: Worded; input: InputError | null; undecided: boolean; questions: Question[]; warnings: Warnings;

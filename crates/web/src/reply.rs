@@ -101,7 +101,14 @@ pub(crate) fn error(error: &Error) -> Value {
     let answer = |answer: &Answer| json!({ "options": answer.options().collect::<Vec<_>>(), "meaning": localised(|language| answer.meaning(language)), "complete": answer.is_complete() });
     let questions = error.cause().downcast_ref().map_or_default(ImportError::questions);
     let advice = questions.iter().flat_map(|question| &question.answers).filter(|answer| answer.arguments.is_empty());
-    let question = |question: &Question| json!({ "text": localised(|language| question.text(language)), "choose": question.choose(), "answers": question.answers().iter().map(answer).collect::<Value>() });
+    let question = |question: &Question| {
+        json!({
+            "text": localised(|language| question.text_without_place(language)),
+            "place": question.place(),
+            "choose": question.choose(),
+            "answers": question.answers().iter().map(answer).collect::<Value>(),
+        })
+    };
     json!({
         "text": localised(|language| error.text(language)),
         "input": error.cause().downcast_ref().map(input_error),

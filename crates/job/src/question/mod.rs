@@ -3,13 +3,15 @@
 pub(crate) mod open;
 use saylau_i18n::message::{Message, msg};
 use saylau_ingest::{Check, import};
-use saylau_tally::text::Language;
+use saylau_tally::text::{Language, visible};
 
 /// A question that neither the input files nor the law can resolve, so the user must answer it.
 #[derive(Clone, Debug)]
 pub struct Question {
     pub(crate) check: Option<Check>,
     pub(crate) text: Message,
+    /// The file and line, or the option, with which the text begins.
+    pub(crate) place: Option<String>,
     pub(crate) answers: Vec<Answer>,
     /// The number of answers that must be chosen.
     pub(crate) choose: usize,
@@ -65,6 +67,7 @@ impl From<&import::Question> for Question {
             check: Some(question.check),
             advice: None,
             text: question.headline(),
+            place: (!question.place.is_empty()).then(|| visible(&question.place).into_owned()),
             answers: answers.map(answer).collect(),
             choose: 1,
             columns: question.details.iter().skip(1).cloned().collect(),
@@ -107,6 +110,17 @@ impl Question {
     /// Returns a line for each column of the table, if the question is how to read it.
     pub fn columns(&self) -> &[Message] {
         &self.columns
+    }
+
+    /// Returns the file and line, or the option, that the question is about.
+    pub fn place(&self) -> Option<&str> {
+        self.place.as_deref()
+    }
+
+    /// Returns the [text](Self::text) without the [place](Self::place) at its start.
+    pub fn text_without_place(&self, language: Language) -> &str {
+        let text = self.text(language);
+        self.place().and_then(|place| text.strip_prefix(place)?.strip_prefix(": ")).unwrap_or(text)
     }
 
     /// Returns the question followed by an invocation of `command` that answers it, if there is one.

@@ -54,6 +54,7 @@ impl Question {
             answers: vec![placeholder_answer(&[(option, placeholder)], text.clone())],
             advice: Some((text.clone(), format!("--{option} {placeholder}"))),
             choose: 1,
+            place: None,
             columns: Vec::new(),
             text,
         }
@@ -121,6 +122,7 @@ impl Unresolved<'_> {
             text,
             answers: self.question.among.iter().map(to_answer).collect(),
             choose,
+            place: None,
             columns: Vec::new(),
             advice: Some((advice, options)),
         }
@@ -160,6 +162,7 @@ impl Question {
                 text: Message::in_each_language(|language| localised.text(language)),
                 answers: is_acceptable.then_some(accept_answer).into_iter().collect(),
                 choose: 1,
+                place: None,
                 columns: Vec::new(),
                 advice: is_acceptable.then(|| (meaning.clone(), format!("{} --reason TEXT", accept_options.join(" ")))),
             }
