@@ -381,9 +381,9 @@ test("what was said of the first round does not touch other columns of a runoff 
 });
 
 test("the answers outlast a dropped runoff, but not more votes of the same round", async () => {
-  await page.add(file("first.csv", "candidate,votes\nAsh,40\nElm,30\nFir,20\nF. Fir,10\n"));
+  await page.add(file("first.csv", "candidate,votes\nAsh,40\nElm,30\nFir,30\nBlots,3\n"));
   await page.fill({ kind: "president", date: "2005-12-04" });
-  await sayOf("F. Fir", "=Fir");
+  await sayOf("Blots", "spoilt");
   await answer("--lot");
   await clickOn("#confirm-paper");
   const answers = await page.text("#choices");
@@ -826,8 +826,9 @@ test("other lists, seats by district, a national threshold and a coalition's own
 });
 
 test("the menu of a name gives its votes to other lists, which win no seat", async () => {
-  await page.add(file("lists.csv", "party,votes\nAsh,500\nElm,210\nMinor,200\nSmall,90\n"));
+  await page.add(file("lists.csv", "station,party,votes\n1,Ash,300\n1,Elm,100\n1,Minor,200\n2,Ash,200\n2,Elm,110\n2,Small,90\n"));
   await page.fill({ kind: "custom", rule: "party-list", seats: "10", date: "2024-06-09" });
+  await answer("--missing zero");
   await sayOf("Small", "=Minor");
   await sayOf("Minor", "others");
   assert.deepEqual(await page.value("[...document.querySelectorAll('[data-name=Minor]')].map(menu => menu.selectedOptions[0].text)"), ["Other lists or candidates"]);
