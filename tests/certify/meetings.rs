@@ -6,7 +6,7 @@ use std::fmt::Write;
 use jiff::civil::date;
 use saylau::{Election, Input, Kind, Language, Rule};
 use saylau_ingest::{ContestKind, CsvFile, CustomRule, Import};
-use saylau_testing::{Like, assert_in_order, stride};
+use saylau_testing::{assert_in_order, stride};
 
 use super::{Outcome, Workdir, assert_says, outcome};
 

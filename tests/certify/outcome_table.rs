@@ -72,7 +72,7 @@ fn nobody_is_elected_in_an_incomplete_or_open_count() {
     );
     assert_eq!(rows("station,Ash,Elm\n1,30,30\n", &options)[0], "1,Ash,,30,50.00,undecided,");
     let too_many_ballots = "station,ballots,invalid,Ash,Elm\n1,51,1,30,20\n2,51,1,30,20\n3,71,1,40,30\n4,99,1,30,20\n";
-    assert_eq!(rows(too_many_ballots, &options)[0], "1,Ash,,130,59.09,undecided,");
+    assert_eq!(rows(too_many_ballots, &options)[0], "1,Ash,,130,59.09,counting,");
 }
 
 #[test]

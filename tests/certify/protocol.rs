@@ -133,7 +133,7 @@ fn member_line_has_only_full_name() {
         dir.save("m.csv", format!("{header},role\n{row},chairperson\n"));
         let (signed, _) =
             protocol(&dir, "candidate,votes\nAsh,70\nElm,30\n", &format!("{PRESIDENT} --commission m.csv"));
-        assert_contains(&signed, &["|Alder Ann Lee|chairperson|"]);
+        assert!(signed.ends_with("|Alder Ann Lee|chairperson"), "{signed}");
     }
 }
 

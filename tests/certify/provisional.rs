@@ -58,7 +58,7 @@ fn lists_have_no_seats_while_constituencies_are_missing() {
 fn tie_in_one_constituency_elects_nobody_in_another() {
     let dir = Workdir::new();
     dir.save("votes.csv", "constituency,station,candidate,votes\n1,11,Ash,40\n1,11,Elm,40\n2,21,Oak,50\n2,21,Yew,20\n");
-    let rule = "votes.csv --rule plurality --date 2024-06-09";
+    let rule = "votes.csv --rule plurality --seats 1 --date 2024-06-09";
     dir.stdout(&format!("certify {rule} --provisional --out out"));
     assert_eq!(statuses(&dir), BTreeSet::from(["counting".to_owned(), "undecided".to_owned()]));
     // `tally` takes the files to be all there are.
@@ -180,7 +180,7 @@ fn each_of_many_constituencies_has_its_own_missing_station() {
     let dir = Workdir::new();
     dir.save("votes.csv", votes).save("register.csv", register);
     let text = dir.stdout(
-        "certify votes.csv --voters register.csv --rule plurality --date 2024-06-09 --provisional --steps --out out",
+        "certify votes.csv --voters register.csv --rule plurality --seats 1 --date 2024-06-09 --provisional --steps --out out",
     );
     for place in 1..=12 {
         assert_eq!(text.contains(&format!("hold: Ash {place} is elected")), place % 2 == 0, "{place}: {text}");

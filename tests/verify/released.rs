@@ -161,8 +161,7 @@ fn wrong_result_is_unaltered_and_fails_with_the_right_outcome() {
         assert_eq!(alone.code, Some(i32::from(code != "ballots-taken-for-totals")), "{}", alone.stdout);
 
         let (election, again) = (inputs(&result), result.with_file_name("again"));
-        let certify =
-            ["certify".as_ref(), election.as_os_str(), "--provisional".as_ref(), "--out".as_ref(), again.as_os_str()];
+        let certify = ["certify".as_ref(), election.as_os_str(), "--out".as_ref(), again.as_os_str()];
         let toml = std::fs::read_to_string(election.join("election.toml")).unwrap();
         if let Some((rest, _)) = toml.split_once("[[decision]]") {
             assert_eq!(saylau(certify).code, Some(2));
@@ -197,7 +196,7 @@ fn verify_reports_uncompared_original() {
     let copy = fs::read_to_string(election.join("roll.csv")).unwrap();
     fs::write(election.join("roll.csv"), copy.trim_end().rsplit_once('\n').unwrap().0.to_owned() + "\n").unwrap();
     let altered = election.with_file_name("altered");
-    run_ok(["certify".as_ref(), election.as_os_str(), "--provisional".as_ref(), "--out".as_ref(), altered.as_os_str()]);
+    run_ok(["certify".as_ref(), election.as_os_str(), "--out".as_ref(), altered.as_os_str()]);
     let output = verify(&altered, &[]).stdout;
     assert!(output.starts_like("@verdict-from-copy()") && output.contains_like(CAVEAT), "{output}");
     assert!(verify(&altered, &["--json"]).stdout.contains("\"counts_copy\":true"));

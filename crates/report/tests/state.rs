@@ -62,7 +62,7 @@ fn partial_count_shows_leader_but_no_seats() {
         "{text}"
     );
     // Another 200,000 ballots for other lists would drop AIST to 6.78 per cent and cost it its seat.
-    assert!(text.contains_like("@certain-open(option=AIST bloc); @certain-seats(from=0, to=2)"), "{text}");
+    assert!(text.contains_like("@certain-open(option=AIST bloc); @certain-seats-at-most(to=2)"), "{text}");
     assert!(text.contains_like("@certain-one-station(stations=late, later)"), "{text}");
     let page = std::str::from_utf8(documents.file("report.html").unwrap()).unwrap();
     assert!(

@@ -144,7 +144,7 @@ impl<'r> ContestPart<'r> {
                 .iter()
                 .map(|row| [row.name.clone(), row.votes.clone(), row.shortfall.clone().unwrap_or_default()]);
             return Block::table(
-                [OPTION, (Column::Figure, key!("column-votes")), (Column::Note, key!("section-annulled"))],
+                [OPTION, (Column::Number, key!("column-votes")), (Column::Note, key!("section-annulled"))],
                 rows,
                 words,
             );
