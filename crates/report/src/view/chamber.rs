@@ -189,14 +189,14 @@ impl Chamber {
         for (name, constituencies) in parties {
             match name {
                 Some(name) => {
-                    won.push(SeatTally { constituencies, lists: 0, colour: palette::nth_colour(won.len()), name })
+                    won.push(SeatTally { constituencies, lists: 0, colour: palette::nth_colour(won.len()), name });
                 }
                 None => {
                     not_stated = Some(SeatTally {
                         constituencies,
                         name: tr!(words, "composition-no-party"),
                         ..SeatTally::default()
-                    })
+                    });
                 }
             }
         }
