@@ -167,7 +167,9 @@ fn wrong_result_is_unaltered_and_fails_with_the_right_outcome() {
             assert_eq!(saylau(certify).code, Some(2));
             std::fs::write(election.join("election.toml"), rest).unwrap();
         }
-        let run = run_ok(certify);
+        // The files of that amendment have only three regions.
+        let accept = if code == "rule-out-of-place" { "--accept regions-not-listed --reason Complete" } else { "" };
+        let run = run_ok(certify.into_iter().chain(accept.split_whitespace().map(OsStr::new)));
         assert!(run.stdout.contains_like(outcome), "{}", run.stdout);
         assert!(verify(&result, &[]).stdout.starts_like("@verdict-wrong()"));
     }

@@ -137,8 +137,7 @@ pub(crate) fn is_personal_name(name: &str) -> bool {
 
 /// Returns the role that a name has on a ballot paper: against all, write-in, yes, no, or a contender.
 pub fn option_role(name: &str) -> OptionRole {
-    // `Yes, I agree` is an answer too.
-    let answer = name.split([',', '(']).next().unwrap_or(name);
+    let answer = bare_answer(name);
     if has(name, "against-all") {
         OptionRole::AgainstAll
     } else if is(name, "write-in") {
@@ -155,6 +154,11 @@ pub fn option_role(name: &str) -> OptionRole {
 /// Returns `true` if a name is the answer yes or no.
 pub(crate) fn is_answer(name: &str) -> bool {
     matches!(option_role(name), OptionRole::Yes | OptionRole::No)
+}
+
+/// Returns an answer without what follows it, as `Yes` of `Yes, I agree`.
+pub(crate) fn bare_answer(name: &str) -> &str {
+    name.split([',', '(']).next().unwrap_or(name)
 }
 
 /// Returns the kind of ballot if a choice is not a vote: invalid, blank or overvoted.

@@ -1,5 +1,6 @@
 //! Gives each contest its rule: from the options that name it, else from its answers, else from the other options.
 
+use rustc_hash::FxHashMap;
 use saylau_i18n::message::{Message, msg};
 use saylau_manifest::manifest::MethodName;
 use saylau_sources::form::ValueKind;
@@ -84,10 +85,14 @@ impl<'a> Item<'a> {
     }
 }
 
-/// Returns `true` if there are names, and each is yes or no, or a word for a ballot without a vote.
+/// Returns `true` if there are names, and each is yes or no, or a word for a ballot without a vote. `Yes` beside
+/// `Yes, with changes` offers more than yes and no.
 pub(super) fn are_answers<'n>(names: impl IntoIterator<Item = &'n str>) -> bool {
+    let mut wordings = FxHashMap::default();
     let mut names = names.into_iter().filter(|name| !name.is_empty() && words::no_vote(name).is_none()).peekable();
-    names.peek().is_some() && names.all(words::is_answer)
+    let mut is_only_wording =
+        |name: &str| *wordings.entry(key(words::bare_answer(name))).or_insert_with(|| key(name)) == key(name);
+    names.peek().is_some() && names.all(|name| words::is_answer(name) && is_only_wording(name))
 }
 
 /// Returns the items that `name` fits best: as their title, as the number of a column, as words of their title, or as
