@@ -49,7 +49,7 @@ const EXAMPLES: &[&[u8]] = examples! {
     "odd-name/input.csv" "other-day/input.csv" "parts-overlap/input.csv" "reading/input.csv"
     "rounds/input.csv" "row-length/input.csv" "row-status/input.csv" "several-votes/input.csv"
     "station-is-total/input.csv" "total-differs/input.csv" "unreadable/input.csv" "voters-differ/input.csv"
-    "votes-each/input.csv" "annulment/input.csv" "small-station/night.csv"
+    "votes-each/input.csv" "annulment/input.csv" "small-station/night.csv" "rule/input.csv"
 };
 
 /// The number of sets of options.

@@ -47,7 +47,7 @@ fn correction_shows_reason_and_before_and_after() {
             "@headline-elected(option=Elm)|@headline-elected(option=Ash)",
             "@protocol-cast()|1,208",
             "@account-valid()|1,200",
-            "|Seal|",
+            "|Seal",
         ],
     );
     assert_contains(&dir.read("out/report.html"), &["votes: Elm: 640 → <b>540</b>"]);
@@ -133,7 +133,7 @@ fn member_line_has_only_full_name() {
         dir.save("m.csv", format!("{header},role\n{row},chairperson\n"));
         let (signed, _) =
             protocol(&dir, "candidate,votes\nAsh,70\nElm,30\n", &format!("{PRESIDENT} --commission m.csv"));
-        assert!(signed.ends_with("|Alder Ann Lee|chairperson"), "{signed}");
+        assert_contains(&signed, &["|Alder Ann Lee|chairperson|Seal"]);
     }
 }
 
