@@ -169,8 +169,8 @@ pub(crate) fn certainty_view(
     words: &Words,
 ) -> Option<Certain> {
     let id = &determination.constituency;
-    let names = Names::new(&record.election, contest, id, words).short();
     let certainty = record.certainty_in(contest, id)?;
+    let names = Names::new(&record.election, contest, id, words).short();
     let mut notes = vec![tr!(words, "certain-voters", voters = certainty.voters)];
     if certainty.certain {
         let outcome = wording::outcome(determination, &names, words);

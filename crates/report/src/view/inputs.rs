@@ -154,7 +154,7 @@ impl InputsView {
     }
 }
 
-/// Returns the severity to show for a finding. A place that may still report is which is no error.
+/// Returns the severity to show for a finding. A place that may still report is outstanding, not an error.
 fn severity_name(record: Option<&Record>, code: &str, severity: Severity) -> &'static str {
     let is_awaited = severity == Severity::Blocking && record.is_some_and(|record| record.awaits(code));
     if is_awaited { "outstanding" } else { findings_csv::severity_name(severity) }

@@ -105,7 +105,7 @@ pub fn races(record: &Record, findings: &[Finding], language: Language) -> Vec<R
 /// Returns all missing stations of a contest. This includes those that the commission left out, which the record no
 /// longer expects.
 fn expected_stations(record: &Record, contest: &Contest, findings: &[Finding]) -> Expected {
-    let stated = record.expected.iter().find(|expected| expected.contest == contest.id);
+    let stated = record.expected_in(&contest.id);
     let mut expected = stated.cloned().unwrap_or_else(|| Expected {
         contest: contest.id.clone(),
         stations: None,

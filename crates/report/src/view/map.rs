@@ -81,14 +81,14 @@ impl MapView {
         let draw = |name: String, part: &dyn Fn(&Id) -> Fraction| {
             Mode::from_shares(record, &places, Shares { name, part, bar: None }, words)
         };
-        let progress = outstanding::by_region(contest, record.expected_in(&contest.id), &record.sums);
-        let reported = |region: &Id| progress.as_ref()?.get(region).map(|&[counted, all]| (counted, all));
         let turnout = |region: &Id| {
             let count = region_accounts(sums, region);
             count.account(Account::Issued).zip(count.account(Account::OnList))
         };
         let mut modes = Vec::new();
         if record.lacks_stations() && record.progress(&contest.id).is_some() {
+            let progress = outstanding::by_region(contest, record.expected_in(&contest.id), &record.sums);
+            let reported = |region: &Id| progress.as_ref()?.get(region).map(|&[counted, all]| (counted, all));
             modes.extend(draw(tr!(words, "map-reported"), &reported));
         }
         modes.extend(

@@ -43,11 +43,14 @@ impl Editor<'_> {
     /// Prefixes the names of the stations with their region or constituency, if the table numbers them within those.
     /// The files do not show this until two places have reported the same number.
     pub(super) fn name_stations_like(&mut self, table: &VoterTable) {
+        // The corrections and results of a stored election refer to the present names.
+        if self.plan.is_stored() {
+            return;
+        }
         let stations: Vec<_> = self.loaded.counts.iter().flat_map(|count| &count.stations).collect();
         let is_unique = |columns: &[usize]| table.sums_by(columns).len() == table.rows().count();
         let Some(&[station]) = table.station_columns(&stations).as_deref() else { return };
-        // The corrections and results of a stored election refer to the present names.
-        if self.plan.is_stored() || is_unique(&[station]) {
+        if is_unique(&[station]) {
             return;
         }
         let is_scope = |role: &Role| table.column_headed(*role).is_some_and(|place| is_unique(&[place, station]));
