@@ -39,8 +39,8 @@
 
 pub use jiff::civil::Date;
 pub use saylau_job::{
-    Answer, BallotPaper, Chamber, Column, ControlFigure, Deputy, Election, ElectionResult, Error, ErrorKind, Files,
-    Finding, Input, Outcome, Question, Reading, Verification, verify, verify_with_inputs,
+    Answer, BallotPaper, Cell, Chamber, Column, ControlFigure, Deputy, Election, ElectionResult, Error, ErrorKind,
+    Files, Finding, Input, Outcome, Question, Reading, Table, Tally, Verification, verify, verify_with_inputs,
 };
 pub use saylau_sources::input::ReadAt;
 #[doc(inline)]

@@ -12,8 +12,8 @@ use saylau_sources::values;
 use saylau_tally::text::Language;
 
 use crate::commands::{
-    absences, audit, bench, calendar, certify, completions, composition, diff, eligibility, example, export, generate,
-    init, inspect, law, page, procedure, protocol, prove, sign, succession, tally, verify, vote,
+    absences, audit, bench, calendar, certify, compare, completions, composition, diff, eligibility, example, export,
+    generate, init, inspect, law, page, procedure, protocol, prove, sign, succession, tally, verify, vote,
 };
 use crate::exit::Failure;
 use crate::options::limits;
@@ -78,8 +78,10 @@ pub(crate) enum Command {
     Page(page::Arguments),
     /// Export a result as tidy tables and in the NIST Common Data Format
     Export(export::Arguments),
-    /// Compare a result with another, or with an observer's table
+    /// Find what differs from another result, or from an observer's table
     Diff(diff::Arguments),
+    /// Put the votes, shares and seats of two results side by side
+    Compare(compare::Arguments),
     /// Write a small example election
     Example(example::Arguments),
     /// Generate stations, protocols and ballots that add up to a given result

@@ -7,7 +7,7 @@ use clap::{Arg, Command};
 /// The subcommands, grouped by topic.
 pub(crate) const GROUPS: [(&str, &[&str]); 6] = [
     ("Files", &["tally", "certify", "inspect", "init"]),
-    ("Results", &["verify", "diff", "prove", "audit", "sign", "protocol", "page", "export"]),
+    ("Results", &["verify", "diff", "compare", "prove", "audit", "sign", "protocol", "page", "export"]),
     ("Examples and benchmarks", &["example", "generate", "bench"]),
     ("Parliament", &["vote", "absences", "procedure", "composition"]),
     ("Law", &["law", "calendar", "eligibility", "succession"]),
@@ -94,12 +94,13 @@ const OPTION_GROUPS: [(&str, &[&str]); 8] = [
 ];
 
 /// The options that `-h` shows for the counting commands, each with a one-line description.
-const COMMON_OPTIONS: [(&str, &str); 18] = [
+const COMMON_OPTIONS: [(&str, &str); 19] = [
     ("files", "Files of ballots or totals, or folders"),
     ("out", "The output folder"),
     ("provisional", "Write the result even if it cannot be certified"),
     ("steps", "Print every step with its arithmetic"),
     ("page", "Also write the result as a web page"),
+    ("by", "Also add up by region or any column"),
     ("ballots", "How many ballots to generate, such as 12M"),
     ("json", "Print JSON instead of text"),
     ("lang", "The output language"),

@@ -33,8 +33,8 @@ use saylau_tally::text::{Language, visible};
 
 use crate::arguments::{Arguments, Command, Lang};
 use crate::commands::{
-    absences, audit, bench, calendar, certify, completions, composition, diff, eligibility, example, export, generate,
-    init, inspect, law, page, procedure, protocol, prove, sign, succession, tally, verify, vote,
+    absences, audit, bench, calendar, certify, compare, completions, composition, diff, eligibility, example, export,
+    generate, init, inspect, law, page, procedure, protocol, prove, sign, succession, tally, verify, vote,
 };
 use crate::exit::{Exit, Failure};
 use crate::options::repeated::{self, option_values};
@@ -206,6 +206,7 @@ fn dispatch(mut arguments: Arguments, raw_args: &[OsString]) -> Result<Exit, Fai
         Command::Init(arguments) => init::run(arguments),
         Command::Verify(arguments) => verify::run(arguments, format),
         Command::Diff(arguments) => diff::run(arguments, format),
+        Command::Compare(arguments) => compare::run(arguments, format),
         Command::Prove(arguments) => prove::run(arguments),
         Command::Export(arguments) => export::run(arguments, format),
         Command::Protocol(arguments) => protocol::run(arguments),

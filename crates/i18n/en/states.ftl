@@ -179,3 +179,4 @@ certain-one-station = One of these stations alone could still turn the outcome: 
 certain-stations = No single station can turn the outcome any more; together at least { $stations } would have to.
 state-counted-by-hand = Final count; signatures go on the printed protocol
 state-other-edition-than = Decided by the law of { $name }, not by that of the day of voting ({ $day })
+state-what-if = What-if, not the result of the election

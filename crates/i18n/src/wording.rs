@@ -332,14 +332,9 @@ pub fn rule(rule: &CustomRule, words: &Words) -> String {
             &threshold_values(*bar, *base),
         ),
         CustomRule::PartyList { seats, bar, base, method } => {
-            let method = match method {
-                Method::LargestRemainders => key!("rule-by-largest-remainders"),
-                Method::DHondt => key!("rule-by-d-hondt"),
-                Method::SainteLague => key!("rule-by-sainte-lague"),
-            };
             let values = bar.map_or_else(Values::default, |bar| threshold_values(bar, *base));
             let key = if bar.is_some() { key!("rule-party-list-bar") } else { key!("rule-party-list") };
-            words.say(key, &values.number("seats", *seats, words).text("method", words.message(method)))
+            words.say(key, &values.number("seats", *seats, words).text("method", self::method(*method, words)))
         }
         CustomRule::Question { quorum, bar, base } => match quorum {
             Some(quorum) => words.say(
@@ -394,6 +389,15 @@ fn ranked(ties: Ties, reading: Reading, words: &Words) -> String {
 pub fn verdict(comparison: &Comparison, words: &Words) -> String {
     let key = if comparison.met { key!("comparison-met") } else { key!("comparison-missed") };
     words.say(key, &Values::default().text("bar", threshold(comparison.bar, words)))
+}
+
+/// Names a method of allocating seats.
+pub fn method(method: Method, words: &Words) -> String {
+    words.message(match method {
+        Method::LargestRemainders => key!("rule-by-largest-remainders"),
+        Method::DHondt => key!("rule-by-d-hondt"),
+        Method::SainteLague => key!("rule-by-sainte-lague"),
+    })
 }
 
 /// Formats a threshold: `not less than 7%`.

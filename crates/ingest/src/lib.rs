@@ -63,8 +63,9 @@ pub use self::{
     count::decided::Decided,
     count::files::{Digests, Files},
     count::findings::{completeness::region_count_on, lines::lines_at},
+    count::groups::{GroupCount, Groups, Level, StationGroups},
     count::options::Options,
     count::unstated::ballots_cast,
     count::{load, load_by_profile, load_files, load_folder, lower_commissions, source},
-    questions::{StoredTables, check_voters},
+    questions::{StoredTables, check_voters, load_groups},
 };

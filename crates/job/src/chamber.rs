@@ -16,6 +16,7 @@ use saylau_tally::text::{Id, Language, Text};
 use crate::contests::all_options;
 use crate::lower_results::search::verified_record;
 use crate::names::match_key;
+use crate::paths::about_path;
 use crate::{Decided, Error, Input, input};
 
 /// The deputies that several results elect together.
@@ -96,6 +97,9 @@ impl Chamber {
         let mut records = Vec::new();
         for result in results {
             let (record, name) = (verified_record(&store.at(&result.path))?, result.path.display().to_string());
+            if record.is_what_if() {
+                return Err(about_path(&result.path, &msg!("result-is-what-if")).into());
+            }
             if record.provisional || record.election.part.is_some() {
                 return Err(msg!("input-not-final", name).into());
             }

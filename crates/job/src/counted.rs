@@ -10,7 +10,7 @@ use saylau_sources::input::InputPath;
 use saylau_tally::secrecy::StationGroup;
 
 use crate::election_folder::TOML;
-use crate::folder::drafted::{DraftedFolder, Stamps, default_result_path, election_folder_path};
+use crate::folder::drafted::{DraftedFolder, Stamps, base_name, default_result_path, election_folder_path};
 use crate::folder::history::{History, is_amendable};
 use crate::folder::succession::{self, Succession};
 use crate::import::OpenFolder;
@@ -34,6 +34,7 @@ pub struct Counted {
     pub(crate) kept: Vec<StationGroup>,
     /// Whether the user accepts that the difference from an earlier result reveals a vote.
     pub(crate) may_reveal: bool,
+    pub(crate) max_bytes: Option<u64>,
 }
 
 /// The source of an election's definition and input files.
@@ -59,8 +60,16 @@ impl Election {
         };
         let (is_provisional, merges_small) = (self.settings.is_provisional, self.settings.merges_small());
         let decided = Arc::new(decided);
-        let counted =
-            Counted { decided, reading, origin, is_provisional, merges_small, kept: Vec::new(), may_reveal: false };
+        let counted = Counted {
+            decided,
+            reading,
+            origin,
+            is_provisional,
+            merges_small,
+            kept: Vec::new(),
+            may_reveal: false,
+            max_bytes: self.settings.max_bytes,
+        };
         let Loaded { secrecy, counts, .. } = &counted.decided.loaded;
         let has_stations = counts.iter().any(|count| count.stations.len() > 1);
         if merges_small == Some(true) && has_stations && secrecy.min_ballots.iter().all(|minimum| *minimum == 0) {
@@ -77,7 +86,7 @@ impl Election {
     /// Returns an error if an option is invalid, or if an input cannot be read or is ambiguous. For a
     /// [stored](Self::stored) election, also returns an error if the law cannot be applied to the count.
     pub fn read(&self) -> Result<Reading, Error> {
-        let resolved = self.resolve()?;
+        let resolved = self.resolve()?.with_what_if()?;
         if resolved.election_folder()?.is_some() {
             return self.count().map(|counted| counted.reading);
         }
@@ -109,11 +118,12 @@ impl ResolvedElection<'_> {
             .map_err(|error| error.in_folder(folder))?;
         self.reject_uncounted_votes(folder, &loaded)?;
         // The user may have added rows to the folder's corrections table.
-        if !self.settings.is_provisional && succession::find_for_folder(folder, &loaded, false, false)?.is_some() {
+        let may_replace = !self.settings.is_provisional && self.what_if.is_none();
+        if may_replace && succession::find_for_folder(folder, &loaded, false, false)?.is_some() {
             opened.count = Ok(loaded);
             return self.decide_amended(folder, (opened, request), stamps);
         }
-        let decided = Decided::from_loaded(folder, loaded, self.settings.edition)?;
+        let decided = Decided::from_loaded(folder, self.suppose(loaded)?, self.settings.edition)?;
         opened.ask(&decided.loaded)?;
         let reading = Reading::from_loaded(&decided.loaded);
         Ok((decided, reading, Origin::Stored(folder.clone())))
@@ -127,7 +137,9 @@ impl ResolvedElection<'_> {
         find_succession: impl FnOnce(&Loaded) -> Result<Option<Succession>, Error>,
     ) -> Result<Loaded, Error> {
         let loaded = plan.take_count()?;
-        find_succession(&loaded)?.map_or(Ok(loaded), |succession| self.apply_succession(plan, &succession))
+        self.suppose(
+            find_succession(&loaded)?.map_or(Ok(loaded), |succession| self.apply_succession(plan, &succession))?,
+        )
     }
 
     fn decide_amended(
@@ -231,13 +243,15 @@ impl Counted {
     ///
     /// Returns an error if no name can be derived for it.
     pub fn default_out(&self) -> Result<PathBuf, Error> {
-        Ok(match &self.origin {
+        let out = match &self.origin {
             Origin::Drafted(first, plan, _) if plan.has_lower_commissions() => {
                 first.with_file_name(aggregate_folder_name(self.decided.election()))
             }
             Origin::Drafted(first, ..) => sibling_result_path(&strip_extensions(first)),
             _ => default_result_path(&self.folder(Path::new(""))?),
-        })
+        };
+        let is_what_if = self.decided.election().is_what_if();
+        Ok(if is_what_if { out.with_file_name(format!("{}-what-if", base_name(&out)?)) } else { out })
     }
 
     /// Writes the folder of a drafted election that could not be certified, so that the user can edit it and try again.
@@ -301,7 +315,7 @@ impl Election {
     /// Returns an error if an option is invalid, an input cannot be read or is ambiguous, or the law cannot be applied
     /// to the count.
     pub fn count(&self) -> Result<Counted, Error> {
-        self.count_resolved(&self.resolve()?)
+        self.count_resolved(&self.resolve()?.with_what_if()?)
     }
 
     /// Works like [`count`](Self::count), for a result that will be written to `out`, or next to the first input if
@@ -311,12 +325,12 @@ impl Election {
     ///
     /// Returns the same errors as [`count`](Self::count).
     pub fn count_to_write(&self, out: Option<&Path>) -> Result<Counted, Error> {
-        let resolved = self.resolve()?;
+        let resolved = self.resolve()?.with_what_if()?;
         let anchor = out.or(resolved.files.first().map(|first| &**first));
         let (Some(anchor), Ok(None)) = (anchor, resolved.election_folder()) else {
             return self.count_resolved(&resolved);
         };
         let folder = anchor.ancestors().skip(1).find(|folder| folder.is_dir()).unwrap_or(Path::new("."));
-        self.count_resolved(&self.resolve_in(resolved.store.clone().copying_to(folder.to_owned()))?)
+        self.count_resolved(&self.resolve_in(resolved.store.clone().copying_to(folder.to_owned()))?.with_what_if()?)
     }
 }

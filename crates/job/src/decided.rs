@@ -53,9 +53,7 @@ impl Decided {
         edition: Option<&'static Edition>,
         options: &Options,
     ) -> Result<Self, Error> {
-        let loaded = load_folder(folder, &saylau_ingest::Files::new(saylau_ingest::Digests::Compute), options)
-            .map_err(|error| error.in_folder(folder))?;
-        Self::from_loaded(folder, loaded, edition)
+        Self::from_loaded(folder, count_folder(folder, options)?, edition)
     }
 
     /// Works like [`from_folder`](Self::from_folder), for an election that is already loaded. `folder` is only used to
@@ -94,6 +92,11 @@ impl Decided {
         let certification = saylau_report::certification(self, self.previous.as_ref(), provisional)?;
         Ok(Certification { completes: self.completes.clone(), ..certification })
     }
+}
+
+pub(crate) fn count_folder(folder: &InputPath, options: &Options) -> Result<Loaded, Error> {
+    let files = saylau_ingest::Files::new(saylau_ingest::Digests::Compute);
+    Ok(load_folder(folder, &files, options).map_err(|error| error.in_folder(folder))?)
 }
 
 /// Converts a [`law::Error`] into a user-facing error. If `folder` is empty, the user passed only files and options and

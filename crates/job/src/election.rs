@@ -1,6 +1,7 @@
 //! The [`Election`] builder.
 
 use std::fmt;
+use std::path::Path;
 use std::sync::Arc;
 
 use jiff::civil::Date;
@@ -146,6 +147,11 @@ impl Election {
         self.replace(InputKind::Completed, result)
     }
 
+    /// Sets the result folder of an earlier election, which the report compares with.
+    pub fn previous(self, result: Input) -> Self {
+        self.replace(InputKind::Previous, result)
+    }
+
     /// Adds a file that is referred to by name, either as a public key in the commission table or as the value of an
     /// [option](Self::option).
     pub fn attach(self, input: Input) -> Self {
@@ -205,6 +211,17 @@ impl Election {
         self.count()?.into_result()
     }
 
+    /// Certifies the election and [writes](ElectionResult::write_to) the result to `folder`. This is faster than the two
+    /// steps, because large files are copied for the election folder while they are counted.
+    ///
+    /// # Errors
+    ///
+    /// Returns the errors of [`certify`](Self::certify) and of [`write_to`](ElectionResult::write_to).
+    pub fn certify_to(&self, folder: impl AsRef<Path>) -> Result<ElectionResult, Error> {
+        let result = self.count_to_write(Some(folder.as_ref()))?.into_result()?;
+        result.write_to(folder).map(|()| result)
+    }
+
     fn add(mut self, kind: InputKind, input: Input) -> Self {
         self.inputs.push((kind, input));
         self
@@ -233,6 +250,12 @@ impl fmt::Debug for Election {
 impl Election {
     pub fn scanner(mut self, scanner: Scanner) -> Self {
         self.settings.scanner = scanner;
+        self
+    }
+
+    /// Makes the count note the [groups](saylau_ingest::Loaded::groups) of its stations by a column.
+    pub fn group_by(mut self, column: Option<&str>) -> Self {
+        self.settings.group_by = column.map(str::to_owned);
         self
     }
 }

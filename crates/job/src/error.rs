@@ -4,6 +4,7 @@ use std::fmt;
 use std::path::{Path, PathBuf};
 
 use saylau_i18n::message::{Message, ToMessage, msg};
+use saylau_ingest::Loaded;
 use saylau_ingest::import::{ImportError, joined};
 use saylau_record::certification::Certification;
 use saylau_report::Refusal;
@@ -17,6 +18,9 @@ use crate::{Decided, Finding, Question, Reading};
 ///
 /// `Display` formats the error in English. Use [`text`](Self::text) for other languages.
 pub struct Error(Box<Inner>);
+
+/// The maximum number of findings in a message.
+const MAX_LISTED: usize = 20;
 
 type Cause = dyn std::error::Error + Send + Sync;
 
@@ -107,6 +111,22 @@ impl Error {
         error.0.is_undecided = true;
         error.0.questions = Question::from_certification(certification);
         error.0.findings = Finding::collect_sorted(findings, acceptances, election);
+        error
+    }
+
+    /// Returns the error for sums from which rows are missing.
+    pub(crate) fn unread_rows(Loaded { findings, acceptances, election, .. }: &Loaded) -> Self {
+        let findings = Finding::collect_sorted(findings, acceptances, election);
+        let text = |language| {
+            let line = |finding: &Finding| {
+                let place = finding.place().map_or_default(|(file, line)| format!("{file}:{line}: "));
+                format!("{place}{} {}", finding.text(language), finding.help(language))
+            };
+            let blocking = findings.iter().filter(|finding| finding.is_blocking());
+            blocking.take(MAX_LISTED).map(line).collect::<Vec<_>>().join("\n")
+        };
+        let mut error = Self::from(Message::in_each_language(text));
+        (error.0.is_undecided, error.0.findings) = (true, findings);
         error
     }
 

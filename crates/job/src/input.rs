@@ -123,6 +123,7 @@ pub(crate) enum InputKind {
     LowerCommissions,
     Lists,
     Completed,
+    Previous,
     /// A file that another input or an option refers to.
     Attachment,
 }

@@ -157,8 +157,12 @@ impl Plan {
 
     /// Counts the files by the text, or by the draft while it has open settings.
     pub(crate) fn recount(&self, request: &Request) -> Result<Loaded, Error> {
-        let placeholders = (!self.draft.open.is_empty()).then(|| self.draft.counted_toml());
-        self.passes.load(placeholders.as_ref().unwrap_or(&self.toml), &self.files, &request.options)
+        self.passes.load(&self.counted_toml(), &self.files, &request.options)
+    }
+
+    /// Returns the text by which the files are counted. It has placeholders while the draft has open settings.
+    pub(crate) fn counted_toml(&self) -> String {
+        if self.draft.open.is_empty() { self.toml.clone() } else { self.draft.counted_toml() }
     }
 
     /// Returns all files of the election folder, with `election.toml` last.

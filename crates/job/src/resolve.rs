@@ -16,12 +16,13 @@ use crate::options::by_name::Settings;
 use crate::options::inline_candidates;
 use crate::options::request::{Controls, Decisions, Details, Hierarchy, Purpose, Request, Voters};
 use crate::paths::is_election_folder;
+use crate::what_if::Supposition;
 use crate::{Election, Error, Members, Plan, validate};
 
 /// An [`Election`] whose inputs have been resolved to paths in a store.
 pub(crate) struct ResolvedElection<'e> {
     election: &'e Election,
-    pub settings: &'e Settings,
+    pub settings: Settings,
     pub store: Store,
     pub files: Vec<InputPath>,
     pub details: Details,
@@ -29,6 +30,7 @@ pub(crate) struct ResolvedElection<'e> {
     pub controls: Controls,
     pub hierarchy: Hierarchy,
     pub members: Option<InputPath>,
+    pub what_if: Option<Supposition>,
 }
 
 impl Election {
@@ -66,11 +68,13 @@ impl Election {
             lower_commissions: paths(InputKind::LowerCommissions),
             lists: paths(InputKind::Lists).pop(),
             completes: paths(InputKind::Completed).pop(),
+            previous: paths(InputKind::Previous).pop(),
             ..settings.hierarchy.clone()
         };
         let resolved = ResolvedElection {
             election: self,
-            settings,
+            settings: settings.clone(),
+            what_if: None,
             store,
             files,
             details,
@@ -143,6 +147,7 @@ impl ResolvedElection<'_> {
             progress,
             scanner: self.settings.scanner,
             max_bytes: self.settings.max_bytes,
+            group_by: self.settings.group_by.as_deref(),
             ..crate::load_options()
         }
     }
@@ -204,7 +209,7 @@ impl ResolvedElection<'_> {
     }
 
     fn request(&self, purpose: Purpose, digests: Digests) -> Result<Request<'_>, Error> {
-        let settings = self.settings;
+        let settings = &self.settings;
         let is_described =
             self.describes_columns() || (settings.choices.votes_each.is_some() && purpose == Purpose::Sums);
         Ok(Request {
@@ -250,12 +255,16 @@ impl Election {
     ///
     /// Returns an error if an option is invalid, there are no vote files, or an input cannot be read or is ambiguous.
     pub fn plan(&self, purpose: Purpose, digests: Digests) -> Result<Plan, Error> {
-        let resolved = self.resolve()?;
+        let resolved = if purpose == Purpose::Draft { self.resolve()? } else { self.resolve()?.with_what_if()? };
         let is_stored = purpose != Purpose::Draft && resolved.files.iter().any(is_election_folder);
-        match is_stored.then(|| resolved.election_folder()).transpose()?.flatten() {
-            Some(folder) => resolved.plan_amendment(folder, resolved.open_folder(folder)?),
-            None => resolved.plan(purpose, digests),
+        let mut plan = match is_stored.then(|| resolved.election_folder()).transpose()?.flatten() {
+            Some(folder) => resolved.plan_amendment(folder, resolved.open_folder(folder)?)?,
+            None => resolved.plan(purpose, digests)?,
+        };
+        if plan.count.is_ok() {
+            plan.count = Ok(resolved.suppose(plan.take_count()?)?);
         }
+        Ok(plan)
     }
 
     /// Returns the options that specify what is elected.

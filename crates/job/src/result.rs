@@ -5,15 +5,18 @@ use std::path::{Path, PathBuf};
 
 use saylau_i18n::message::msg;
 use saylau_record::secrecy::disclosure::Disclosed;
-use saylau_report::{Documents, SignWith, Signed, ToSign, minutes, who_won};
+use saylau_report::{Documents, Grouping, SignWith, Signed, Table, ToSign, minutes, outcome_table, who_won};
 use saylau_sources::folder::{Folder, cannot_read};
 use saylau_sources::input::InputPath;
 use saylau_tally::text::Language;
 
 use crate::counted::Origin;
+use crate::election_folder::TOML;
 use crate::folder::drafted::DraftedFolder;
 use crate::folder::history::History;
 use crate::folder::update;
+use crate::groups::table_by;
+use crate::plan::find_file;
 use crate::{Counted, Error, Files, Finding, Outcome, Reading};
 
 /// The result of an election. It is final unless the `provisional` option was set, and certified once enough members
@@ -54,6 +57,49 @@ impl ElectionResult {
     /// round.
     pub fn outcome(&self) -> Vec<Outcome> {
         Outcome::from_record(self.documents.record())
+    }
+
+    /// Returns the rows of `outcome.csv`.
+    pub fn outcome_table(&self) -> Table {
+        outcome_table(self.documents.record())
+    }
+
+    /// Returns the votes, shares and turnout of each contest.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if a sum overflows.
+    pub fn totals(&self) -> Result<Table, Error> {
+        Ok(self.grouping().add_up(Language::English)?.table())
+    }
+
+    /// Returns the votes, shares and turnout by `region`, `constituency` or `station`, or by a column of the files, as
+    /// `saylau tally --by` prints them. A column that is none of these places is read from the files again.
+    ///
+    /// Groups so small that they would reveal a vote are merged, as stations are.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if the files have no such column or have changed, if the column has votes or identifies people,
+    /// or if it divides a station whose votes were corrected.
+    pub fn by(&self, column: &str) -> Result<Table, Error> {
+        let files = || {
+            let files = self.election_paths()?;
+            let toml = find_file(&files, TOML).map(InputPath::read_to_string).transpose();
+            Ok((toml.map_err(|error| cannot_read(TOML, &error))?.unwrap_or_default(), files))
+        };
+        table_by(self.grouping(), column, self.counted.max_bytes, files)
+    }
+
+    fn grouping(&self) -> Grouping<'_> {
+        let Counted { decided, merges_small, .. } = &self.counted;
+        Grouping {
+            loaded: &decided.loaded,
+            by: None,
+            groups: &[],
+            record: Some(self.documents.record()),
+            merges_small: *merges_small,
+        }
     }
 
     /// Returns a summary of who won: one line for the election, plus one per contest if there are several.
@@ -195,7 +241,7 @@ impl ElectionResult {
                 DraftedFolder::new(plan, counted, stamps, out)?.commit_result(counted, record, write)
             }
             Origin::Amended(folder, ..) => update::update_with_result(folder, counted, record, write),
-            Origin::Stored(folder) if update::should_record_history(folder, out) => {
+            Origin::Stored(folder) if !record.is_what_if() && update::should_record_history(folder, out) => {
                 update::update_with_result(folder, counted, record, write)
             }
             Origin::Stored(_) => write(),

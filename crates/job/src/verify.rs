@@ -8,7 +8,9 @@ use saylau_report::{Unverified, render_verification};
 use saylau_sources::input::InputPath;
 use saylau_tally::text::{Language, visible};
 
+use crate::decided::count_folder;
 use crate::folder::earlier_state::EarlierState;
+use crate::what_if::suppose_as;
 use crate::{Decided, Error, Files, Input, find_edition, input};
 
 /// The outcome of verifying a result.
@@ -151,12 +153,11 @@ pub fn recount(
 /// Decides the election in `folder`, in the state from which `record` was produced.
 fn decide_for_record(record: &Record, folder: &InputPath, options: &Options) -> Result<(Decided, ChangedFiles), Error> {
     let edition = Some(record.edition.law().map_or_else(|| find_edition(&record.edition.name), Ok)?);
-    let (decided, changed_files) = match EarlierState::find(record, folder)? {
-        Some(state) => {
-            (Decided::from_loaded(folder, state.count(folder, options)?, edition)?, ChangedFiles(state.changed))
-        }
-        None => (Decided::from_folder(folder, edition, options)?, ChangedFiles::default()),
+    let (loaded, changed_files) = match EarlierState::find(record, folder)? {
+        Some(state) => (state.count(folder, options)?, ChangedFiles(state.changed)),
+        None => (count_folder(folder, options)?, ChangedFiles::default()),
     };
+    let decided = Decided::from_loaded(folder, suppose_as(record, loaded), edition)?;
     // If the stations cannot be held, the comparison with the record reports it.
     let held = &record.secrecy.held;
     let holding = if held.is_empty() { None } else { decided.holding(folder, held) };

@@ -185,6 +185,8 @@ pub struct ElectionFile {
     extra: OnceLock<ExtraSettings>,
     /// The earlier release whose editions of the law apply, if the file is read to verify one of its results.
     pub release: Option<Release>,
+    /// The column by which the figures of each station are also grouped, if any.
+    pub group_by: Option<String>,
 }
 
 impl std::ops::Deref for ElectionFile {
@@ -203,7 +205,7 @@ impl ElectionFile {
 
     /// Like [`new`](Self::new), but for a file with another name, such as a profile.
     pub fn named(name: &str, content: &[u8]) -> Result<Self, Error> {
-        TomlText::new(name, content).map(|text| Self { text, extra: OnceLock::new(), release: None })
+        TomlText::new(name, content).map(|text| Self { text, extra: OnceLock::new(), release: None, group_by: None })
     }
 
     /// Returns the settings that are not in [`Settings`]. They are empty until [`settings`](Self::settings) has been

@@ -40,6 +40,9 @@ impl Completed {
         if record.provisional {
             return Err(msg!("completes-provisional"));
         }
+        if record.is_what_if() {
+            return Err(msg!("result-is-what-if"));
+        }
         if date >= election.date {
             return Err(msg!("completes-not-earlier", date));
         }

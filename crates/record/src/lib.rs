@@ -46,6 +46,7 @@ pub mod release;
 pub mod replaced;
 pub mod secrecy;
 pub mod signing;
+pub mod slate;
 pub mod state;
 pub mod tables;
 pub mod validate;

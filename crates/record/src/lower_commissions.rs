@@ -108,8 +108,9 @@ impl LowerResult {
         if record.digests.results_csv != given.results_csv {
             return altered(&difference("results.csv", "SHA-256", &record.digests.results_csv, given.results_csv));
         }
-        let is_under_stated_law = !record.is_what_if() || record.election.edition.is_some();
-        let is_final = is_under_stated_law && !record.lacks_stations() && !record.has_open_question();
+        let is_under_stated_law = !record.is_under_other_edition() || record.election.edition.is_some();
+        let is_final =
+            is_under_stated_law && !record.is_what_if() && !record.lacks_stations() && !record.has_open_question();
         if !is_final {
             return Err(Box::new(reject(Code::BelowNotFinal)));
         }
@@ -131,7 +132,11 @@ impl LowerResult {
     ///
     /// Returns a blocking finding if another edition was used.
     pub fn under_law_in_force(self, record: &Record) -> Result<Self, Box<Finding>> {
-        if record.is_what_if() { Err(Box::new(rejection(Code::BelowNotFinal, &self.path))) } else { Ok(self) }
+        if record.is_under_other_edition() {
+            Err(Box::new(rejection(Code::BelowNotFinal, &self.path)))
+        } else {
+            Ok(self)
+        }
     }
 
     /// Returns a finding if `all[index]` duplicates an earlier result or is superseded by another from the same

@@ -305,8 +305,13 @@ impl Record {
 
     /// Returns `true` if the result is hypothetical, because it applies an edition of the law that was not in force on
     /// polling day.
-    pub fn is_what_if(&self) -> bool {
+    pub fn is_under_other_edition(&self) -> bool {
         !self.is_all_custom() && self.edition_in_force().map(law::Edition::name) != Some(self.edition.name.as_str())
+    }
+
+    /// Returns `true` if the result is hypothetical, because a threshold, a method or a number of seats was replaced.
+    pub fn is_what_if(&self) -> bool {
+        self.election.is_what_if()
     }
 
     /// Returns the edition in force on polling day, as the release that wrote the record had it.
@@ -316,14 +321,16 @@ impl Record {
 
     /// Returns this release's edition for the election: the one in force, unless the result applies another.
     pub fn edition_today(&self) -> Option<&'static law::Edition> {
-        let in_force = if self.is_what_if() { None } else { law::Edition::on(self.election.date) };
+        let in_force = if self.is_under_other_edition() { None } else { law::Edition::on(self.election.date) };
         in_force.or_else(|| law::Edition::named(&self.edition.name))
     }
 
-    /// Returns `true` if the result can never be signed: it is provisional, or applies an edition of the law that is
-    /// neither in force nor named by `election.toml`.
+    /// Returns `true` if the result can never be signed: it is provisional or a what-if, or applies an edition of the
+    /// law that is neither in force nor named by `election.toml`.
     pub fn is_trial(&self) -> bool {
-        self.provisional || (self.is_what_if() && self.election.edition.as_ref() != Some(&self.edition.name))
+        self.provisional
+            || self.is_what_if()
+            || (self.is_under_other_edition() && self.election.edition.as_ref() != Some(&self.edition.name))
     }
 
     /// Returns `true` if every contest is decided by a custom rule rather than by the law.

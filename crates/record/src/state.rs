@@ -25,6 +25,8 @@ pub enum State {
     },
     /// An outcome is unresolved, or a blocking finding has not been accepted.
     Open,
+    /// The count is complete, but the seats were allocated by another threshold, method or number of seats.
+    WhatIf,
     /// The result is not provisional, and as many members have signed it as must sign.
     Certified {
         /// The number of members who signed.
@@ -53,7 +55,7 @@ impl State {
         if let Some((true, progress)) = largest {
             return Self::Counting(progress);
         }
-        if record.is_what_if() {
+        if record.is_under_other_edition() {
             return Self::OtherEdition { edition: record.edition.name.clone() };
         }
         if record.open_errors() > 0 || !record.results.iter().all(is_resolved) {
@@ -61,6 +63,9 @@ impl State {
         }
         if let Some((_, progress)) = largest {
             return Self::Counting(progress);
+        }
+        if record.is_what_if() {
+            return Self::WhatIf;
         }
         let backing = record.commission.as_ref().map(|commission| SignatureCount::new(commission, signers));
         if let Some(SignatureCount { signed, members, .. }) =

@@ -264,7 +264,7 @@ impl Documents {
         let bytes = record.to_bytes()?;
         let page = html::render_report(&record, stations.clone(), &[], false)?;
         files.extend([
-            (outcome_csv::FILE, outcome_csv(&record)?),
+            (outcome_csv::FILE, outcome_csv::outcome_table(&record).to_csv()),
             ("record.json", bytes),
             ("report.html", page),
             ("verify.html", BROWSER_VERIFIER.as_bytes().to_vec()),

@@ -32,6 +32,7 @@
 #[cfg(test)]
 extern crate self as saylau_report;
 
+mod analysis;
 mod certification;
 mod certify;
 mod comparison;
@@ -48,6 +49,7 @@ mod protocol;
 mod releases;
 mod shell;
 mod signing;
+mod table;
 mod terminal;
 mod verify;
 mod verify_audit;
@@ -65,11 +67,14 @@ pub use protocol::protocol_page;
 pub use saylau_ingest::{Column, ContestKind, Count, CsvFile, CustomRule, Date, Import, Verdict};
 pub use saylau_record::record::Record;
 pub use saylau_tally::text::Language;
+pub use table::{Cell, Table};
 pub use verify::{Check, CheckKind, Status, Verification, verify};
 
 // For the other crates of this workspace.
 #[doc(hidden)]
 pub use self::{
+    analysis::breakdown::{Breakdown, Grouping},
+    analysis::swing::Swings,
     certification::certification,
     comparison::{
         ComparedContest, ComparedFigure, ComparedFigures, ComparedFinding, ComparedOutcome, ComparedResult, Comparison,
@@ -79,7 +84,7 @@ pub use self::{
     export::{export_at, rctab_summaries},
     html::{audit_slips, composition_page},
     observed::Observation,
-    outcome_csv::outcome_csv,
+    outcome_csv::outcome_table,
     shell::shell_word,
     signing::{SignWith, Signed, ToSign, write_page},
     terminal::audit::{render_audit, render_audit_plan, render_audit_stations},

@@ -5,18 +5,15 @@
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
-use saylau_record::error::Error;
 use saylau_record::record::Record;
 use saylau_record::release::former_release;
-use saylau_record::tables::cell::escape;
 use saylau_tally::election::{BallotOption, Constituency, Contest, Election, Party, Role, Round};
 use saylau_tally::finding::Severity;
 use saylau_tally::outcome::{Determination, ListSeats, Outcome};
 use saylau_tally::rules::ranked::Method;
-use saylau_tally::share::Share;
 use saylau_tally::text::Language;
 
-use crate::format::{csv_writer, render_error};
+use crate::table::{Cell, Table};
 use crate::terminal::summary::share_base;
 use crate::view::list_results::ListResults;
 use crate::view::ranked::active_votes;
@@ -42,38 +39,28 @@ pub(crate) struct OutcomeRow<'r> {
     pub(crate) seats: Option<u64>,
 }
 
-/// Returns the contents of `outcome.csv`.
-///
-/// # Errors
-///
-/// Returns [`Error::Document`] if the CSV writer fails.
-pub fn outcome_csv(record: &Record) -> Result<Vec<u8>, Error> {
-    let mut writer = csv_writer();
-    writer
-        .write_record(["contest", "constituency", "round", "name", "party", "votes", "percent", "status", "seats"])
-        .map_err(render_error(FILE))?;
+/// Returns the rows of `outcome.csv`.
+pub fn outcome_table(record: &Record) -> Table {
+    let mut table =
+        Table::new(None, &["contest", "constituency", "round", "name", "party", "votes", "percent", "status", "seats"]);
     for (contest, paper, rows) in rows_by_paper(record) {
         for OutcomeRow { option, round, votes, method, base, status, seats, .. } in rows {
             let list_name = (contest.is_of_lists() && option.role == Role::Contender).then_some(&option.name);
             let party = party(&record.election, contest, paper, option).map(|party| &party.name).or(list_name);
-            let percent = votes.and_then(|votes| Share::new(votes, base).percent(2));
-            let votes = votes.map(|votes| method.map_or(votes.into(), |method| method.votes(votes)));
-            let [votes, percent] = [votes, percent].map(|number| number.map_or_default(|number| number.to_string()));
-            let cells = [
-                contest.id.as_str(),
-                paper.id.as_str(),
-                &round.to_string(),
-                option.name.get(Language::English),
-                party.map_or("", |name| name.get(Language::English)),
-                &votes,
-                &percent,
-                status,
-                &seats.map_or_default(|seats| seats.to_string()),
-            ];
-            writer.write_record(cells.map(|cell| escape(cell).into_owned())).map_err(render_error(FILE))?;
+            table.rows.push(vec![
+                contest.id.as_str().into(),
+                paper.id.as_str().into(),
+                Cell::Number(round.into()),
+                option.name.get(Language::English).into(),
+                party.map_or("", |name| name.get(Language::English)).into(),
+                votes.map(|votes| method.map_or(votes.into(), |method| method.votes(votes))).into(),
+                Cell::percent(votes, Some(base)),
+                status.into(),
+                Cell::units(seats, 0),
+            ]);
         }
     }
-    writer.into_inner().map_err(render_error(FILE))
+    table
 }
 
 /// Returns the party of an option. In a runoff, it may be stated only on the ballot paper of the first round.

@@ -43,6 +43,11 @@ impl Election {
         self.contests.iter().find_map(|contest| contest.quorum)
     }
 
+    /// Returns `true` if a contest has a [`WhatIf`](crate::rules::WhatIf).
+    pub fn is_what_if(&self) -> bool {
+        self.contests.iter().any(|contest| contest.lists.what_if().is_some())
+    }
+
     /// Returns the contest with the given identifier, if any.
     pub fn contest(&self, id: &Id) -> Option<&Contest> {
         self.contests.by_id(id)

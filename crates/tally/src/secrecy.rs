@@ -69,6 +69,11 @@ impl WeightedBallots {
         *known = ballots.min(*known);
     }
 
+    /// Returns the ballots of a station, if its figures are weights.
+    pub fn get(&self, contest: &Id, constituency: &Id, station: &Id) -> Option<u64> {
+        self.0.get(&(contest.clone(), constituency.clone(), station.clone())).copied()
+    }
+
     /// Returns `true` if all `stations` are weighted, and have some ballots but fewer than `min_ballots` together.
     fn are_few<'s>(
         &self,
@@ -77,8 +82,7 @@ impl WeightedBallots {
         min_ballots: u64,
     ) -> bool {
         let add = |sum: u64, station: &Id| {
-            let ballots = self.0.get(&(contest.clone(), constituency.clone(), station.clone()))?;
-            sum.checked_add(*ballots).filter(|sum| *sum < min_ballots)
+            sum.checked_add(self.get(contest, constituency, station)?).filter(|sum| *sum < min_ballots)
         };
         !self.0.is_empty() && stations.into_iter().try_fold(0, add).is_some_and(|ballots| ballots > 0)
     }

@@ -36,6 +36,7 @@ Examples:
   saylau example
   saylau certify majilis-2004 --out result
   saylau certify majilis-2004 --out what-if --law 1998
+  saylau certify majilis-2004 --out five --threshold 5
 
 The result is a folder; report.html in it is the page to read and publish. An interrupted run leaves the old result or none.
 
@@ -62,6 +63,9 @@ pub(crate) struct Arguments {
     /// Treat the seats of --completes as filled and since vacated
     #[arg(long, requires = "completes")]
     by_election: bool,
+    /// The result of an earlier election, for the report to compare with
+    #[arg(long, value_name = "RESULT")]
+    previous: Option<PathBuf>,
     /// Print how each column is read, every step with its article and its arithmetic, and the margins
     #[arg(long)]
     steps: bool,
@@ -110,6 +114,7 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
         let election = election.scanner(if arguments.scanner == "csv" { Scanner::Csv } else { Scanner::Fastest });
         let election =
             election.with_files(Election::completes, &arguments.completes).option("by-election", arguments.by_election);
+        let election = election.with_files(Election::previous, &arguments.previous);
         let election = arguments.secrecy.add_to(election.option("provisional", arguments.provisional));
         arguments.commission.add_to(election).count_to_write(arguments.out.as_deref())
     });
@@ -205,6 +210,8 @@ fn render_summary(
     let rerun_args: Vec<OsString> = rerun_args.into_iter().chain(law.map(OsStr::new)).map(OsStr::to_owned).collect();
     let runoff = advice::runoff_command(record, &rerun_args);
     let next = runoff.or_else(|| advice::late_files_command(record, folder, &rerun_args[2..]));
+    // A what-if is no step towards the result.
+    let next = if record.is_what_if() { None } else { next };
     let can_sign = !arguments.provisional && summary.signing.is_some();
     let protocol = can_sign.then(|| protocol_command(&written.folder, lang));
 

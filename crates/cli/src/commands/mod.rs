@@ -5,6 +5,7 @@ pub(crate) mod audit;
 pub(crate) mod bench;
 pub(crate) mod calendar;
 pub(crate) mod certify;
+pub(crate) mod compare;
 pub(crate) mod completions;
 pub(crate) mod composition;
 pub(crate) mod diff;

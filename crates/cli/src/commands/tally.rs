@@ -7,13 +7,16 @@ use std::path::PathBuf;
 
 use clap::ValueEnum;
 use rayon::prelude::*;
-use saylau_i18n::message::msg;
+use saylau_i18n::message::{Message, msg};
 use saylau_i18n::{Words, numbers, tr};
 use saylau_ingest::{Digests, Loaded};
-use saylau_job::validate::{check_duplicate_ballots, require_complete, require_second_date};
-use saylau_job::{Plan, Purpose, Question, Reading};
+use saylau_job::validate::{check_duplicate_ballots, require_second_date};
+use saylau_job::{Plan, Purpose, Question, Reading, has_unread_rows};
+use saylau_record::record::Record;
 use saylau_record::tables::cell::escape;
-use saylau_report::{Abstentions, Documents, FindingMessage, finding_messages, outcome_csv, rctab_summaries};
+use saylau_report::{
+    Abstentions, Breakdown, Documents, FindingMessage, Grouping, finding_messages, outcome_table, rctab_summaries,
+};
 use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{BallotOption, Constituency, Contest};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
@@ -22,7 +25,7 @@ use saylau_tally::text::{Id, Language, is_control, visible};
 use serde::{Serialize, Serializer};
 use serde_json::json;
 
-use super::outcome::OutcomeArgs;
+use super::outcome::{OutcomeArgs, write_page};
 use crate::arguments::LangArg;
 use crate::exit::{Exit, Failure};
 use crate::terminal::advice;
@@ -39,6 +42,7 @@ Examples:
   saylau tally president/ballots.csv --rule plurality --seats 1 \\
       --date 2024-06-09 --page result.html
   saylau tally president/ballots.csv --format csv > stations.csv
+  saylau tally president/ballots.csv --by region
   gzip < president/ballots.csv | saylau tally -
 
 Without --kind or --rule, this only adds up the votes. For a result that can be signed and verified, use `saylau certify`.";
@@ -51,6 +55,9 @@ pub(crate) struct Arguments {
     pub(crate) files: Vec<PathBuf>,
     #[command(flatten)]
     lang: LangArg,
+    /// Also add up the votes and the turnout by region, constituency, station or any column, such as district
+    #[arg(long, value_name = "COLUMN", allow_hyphen_values = true)]
+    by: Option<String>,
     /// The output format; csv and json include every station, outcome who won, and rctab the rounds of a ranked count
     #[arg(long, value_enum, default_value = "table")]
     format: Format,
@@ -73,26 +80,21 @@ enum Format {
 
 pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageFormat) -> Result<Exit, Failure> {
     let Arguments { files, outcome, lang, .. } = arguments;
-    // An election folder states its own rule and date.
     let is_stored = files.iter().any(|file| file.join("election.toml").is_file());
-    let wants_outcome = is_stored || outcome.wants_outcome();
-    outcome.validate_page()?;
-    if !is_stored {
-        outcome.validate_rule(matches!(arguments.format, Format::Rctab))?;
-    }
+    let by = arguments.by.as_deref();
+    outcome.validate_page(by.is_some())?;
+    let election = outcome.secrecy.add_to(outcome.election_args.election(files));
+    let shows_date =
+        outcome.page.is_some() || (matches!(arguments.format, Format::Rctab) && election.choices().decides());
+    let wants_outcome = election.wants_outcome(shows_date || (outcome.steps && !election.choices().decides()))?;
     let (words, output_format) =
         (Words::new((*lang).into()), if arguments.json { Format::Json } else { arguments.format });
-    let may_be_ranked = is_stored || outcome.election_args.rule_args.has_ranked_rule();
-    if matches!(output_format, Format::Rctab) && !may_be_ranked {
-        return Err(msg!("rctab-needs-ranked-rule").into());
-    }
-    if matches!(output_format, Format::Outcome) && !wants_outcome {
-        return Err(msg!("outcome-needs-rule").into());
-    }
+    check_format(output_format, arguments, is_stored, wants_outcome)?;
     let purpose = if wants_outcome { Purpose::Outcome } else { Purpose::Sums };
     let is_detailed = wants_outcome || matches!(output_format, Format::Json);
     let digests = if is_detailed { Digests::Compute } else { Digests::Skip };
-    let mut plan = outcome.election_args.with_progress(files, |election| election.plan(purpose, digests))?;
+    let mut plan =
+        outcome.election_args.with_progress(files, |election| election.group_by(by).plan(purpose, digests))?;
     if outcome.page.is_some() {
         require_second_date(&plan)?;
     }
@@ -101,9 +103,10 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
     let loaded = plan.sums()?;
     check_duplicate_ballots(&loaded)?;
     let all_files = outcome.election_args.ballots.with_second_round(files);
-    let decide = |loaded| {
-        require_complete(&plan)?;
-        outcome.decide(&all_files, loaded)
+    let decide = |loaded| -> Result<_, Failure> {
+        let documents = election.decide_unsaved(&plan, loaded)?;
+        outcome.page.iter().try_for_each(|page| write_page(&documents.standalone_page()?, page, &all_files))?;
+        Ok(documents)
     };
     let decided = to_decide.map(decide).transpose();
     match format {
@@ -124,6 +127,11 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
     let summaries = decided.as_ref().map_or_default(|decided| rctab_summaries(decided.record()));
     // An unfinished ranked count has no summary.
     let exit = if has_unread_rows || summaries.contains(&None) { Exit::Undecided } else { Exit::Success };
+    let record = decided.as_ref().map(Documents::record);
+    let grouping =
+        Grouping { loaded: &loaded, by, groups: &loaded.groups, record, merges_small: outcome.secrecy.merges_small() };
+    let language = if matches!(output_format, Format::Table) { words.language() } else { Language::English };
+    let breakdown = by.map(|_| grouping.add_up(language)).transpose()?;
     let mut out = stdout();
     // Beside data for other programs, the outcome goes to stderr.
     let eprint_outcome = |decided| eprint(&outcome.render(decided, None, *lang));
@@ -135,12 +143,15 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
         }
         (Format::Table, None) => write_table(&mut out, &loaded, &words)?,
         (Format::Csv, decided) => {
-            write_csv(&mut out, &loaded)?;
+            match &breakdown {
+                Some(breakdown) => out.write_all(&breakdown.table().to_csv())?,
+                None => write_csv(&mut out, &loaded)?,
+            }
             decided.iter().try_for_each(eprint_outcome)?;
         }
-        (Format::Json, decided) => write_json(&mut out, &plan, &reading, &loaded, decided.as_ref())?,
+        (Format::Json, _) => write_json(&mut out, (&plan, &reading), &loaded, record, breakdown.as_ref())?,
         (Format::Outcome, Some(decided)) => {
-            out.write_all(&outcome_csv(decided.record())?)?;
+            out.write_all(&outcome_table(decided.record()).to_csv())?;
             out.flush()?;
             eprint_outcome(decided)?;
         }
@@ -151,7 +162,10 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
         },
         (Format::Outcome | Format::Rctab, None) => {}
     }
-    if let Some(record) = decided.as_ref().map(Documents::record)
+    if let (Format::Table, Some(breakdown)) = (output_format, &breakdown) {
+        write!(out, "\n{}", breakdown.text())?;
+    }
+    if let Some(record) = record
         && let Some(next) = advice::for_questions(&Question::from_results(&record.election, &record.results), raw_args)
     {
         let next = format!("\n{}\n", next.get(words.language()));
@@ -161,21 +175,21 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
             (_, MessageFormat::Json) => {}
         }
     }
+    drop(breakdown);
     // The process is about to exit, and freeing the counts station by station is slow.
     std::mem::forget(loaded);
     Ok(exit)
 }
 
-/// Returns `true` if a row could not be counted and nobody has accepted that, so the sums may be wrong.
-fn has_unread_rows(loaded: &Loaded) -> bool {
-    let uncounted: BTreeSet<_> = loaded.set_aside.iter().map(|row| (&row.place.file, row.place.line)).collect();
-    loaded.findings.iter().any(|finding| {
-        // A station that has not reported is shown as missing instead.
-        finding.severity == Severity::Blocking
-            && finding.code != Code::ProtocolWithoutFigures
-            && finding.place.as_ref().is_some_and(|place| uncounted.contains(&(&place.file, place.line)))
-            && !loaded.acceptances.iter().any(|acceptance| acceptance.covers(finding))
-    })
+/// Returns an error if the other options cannot give this format.
+fn check_format(format: Format, arguments: &Arguments, is_stored: bool, wants_outcome: bool) -> Result<(), Message> {
+    let may_be_ranked = is_stored || arguments.outcome.election_args.rule_args.has_ranked_rule();
+    match format {
+        Format::Rctab | Format::Outcome if arguments.by.is_some() => Err(msg!("by-needs-sums")),
+        Format::Rctab if !may_be_ranked => Err(msg!("rctab-needs-ranked-rule")),
+        Format::Outcome if !wants_outcome => Err(msg!("outcome-needs-rule")),
+        _ => Ok(()),
+    }
 }
 
 /// Replaces control characters, so that text from a file cannot manipulate the terminal and overwrite the real figures.
@@ -411,10 +425,10 @@ impl<I: Iterator<Item: Serialize>, F: Fn() -> I> Serialize for LazySeq<F> {
 
 fn write_json(
     out: impl Write,
-    plan: &Plan,
-    reading: &Reading,
+    (plan, reading): (&Plan, &Reading),
     loaded: &Loaded,
-    decided: Option<&Documents>,
+    record: Option<&Record>,
+    breakdown: Option<&Breakdown>,
 ) -> Result<(), Failure> {
     let accounts = |count: &Count| {
         let reported = Account::ALL.into_iter().filter_map(|account| Some((account.name(), count.account(account)?)));
@@ -458,7 +472,10 @@ fn write_json(
         "set_aside": loaded.set_aside,
         "sources": loaded.sources,
     });
-    if let Some(record) = decided.map(Documents::record) {
+    if let Some(breakdown) = breakdown {
+        fields["groups"] = breakdown.table().to_json();
+    }
+    if let Some(record) = record {
         fields["results"] = serde_json::to_value(&record.results).map_err(io::Error::from)?;
         fields["provisional"] = record.provisional.into();
     }

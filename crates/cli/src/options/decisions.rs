@@ -76,14 +76,4 @@ impl DecisionArgs {
             .with_files(Election::repeat_voting, &self.repeat_voting)
             .with("repeat-date", self.repeat_date)
     }
-
-    pub(crate) fn has_any(&self) -> bool {
-        !(self.lot.is_empty()
-            && self.ruling.is_empty()
-            && self.accept.is_empty()
-            && self.annul.is_empty()
-            && self.remove.is_empty()
-            && self.repeat_voting.is_empty()
-            && self.corrections.is_none())
-    }
 }

@@ -120,7 +120,8 @@ pub(crate) struct RuleArgs {
     /// `constituency`
     #[arg(long, value_name = "N", value_parser = AfterName(parse_positive))]
     pub(crate) seats: Vec<PerQuestion<u64>>,
-    /// The required share: `7` for at least 7 per cent, `>50` for more than half, `>2/3`
+    /// The required share: `7` for at least 7 per cent, `>50` for more than half, `>2/3`. For the lists of --kind or of an election
+    /// folder, this, --method and --seats give a what-if
     #[arg(long, value_name = "SHARE")]
     pub(crate) threshold: Vec<String>,
     /// Where the list threshold is applied; defaults to each constituency

@@ -7,6 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet, HashMap};
 use std::num::NonZeroUsize;
 use std::path::Path;
+use std::sync::Arc;
 
 use rayon::prelude::*;
 use saylau_i18n::message::msg;
@@ -22,6 +23,7 @@ use saylau_tally::secrecy::WeightedBallots;
 use saylau_tally::text::Id;
 
 use super::findings::FindingExt;
+use super::groups::{GroupCount, Groups};
 use super::inputs::Inputs;
 use super::rankings::{LatestVotes, RankingTotals};
 use super::readers::source_rows::{IdentifiedBy, NumberedBallot, Origin, Protocol, RejectedRow, SourceRows, Tally};
@@ -46,6 +48,8 @@ pub(crate) struct StationEntry {
     first_row: Option<(NonZeroUsize, u64, usize)>,
     /// The station's votes and ballot accounts.
     pub count: StationCount,
+    /// The groups of the station, if its file has the column of `--by`.
+    pub groups: Option<Arc<Groups>>,
 }
 
 impl StationEntry {
@@ -56,8 +60,14 @@ impl StationEntry {
         })
     }
 
-    pub(crate) fn from_protocol(Origin { source_file, place }: Origin, count: StationCount) -> Self {
-        Self { first_row: Some((NonZeroUsize::MIN.saturating_add(source_file), place.line, place.start)), count }
+    pub(crate) fn from_protocol(Origin { source_file, place }: Origin, located: Located, count: Count) -> Self {
+        let Located { station, region, constituency, groups, .. } = located;
+        let count = StationCount { station, region, constituency, count };
+        Self {
+            first_row: Some((NonZeroUsize::MIN.saturating_add(source_file), place.line, place.start)),
+            count,
+            groups,
+        }
     }
 
     /// Returns the file and line of the station's first row, for use in a finding.
@@ -320,13 +330,15 @@ impl Assembler<'_> {
             }
         }
         for (_, protocol) in protocols.into_iter().enumerate().filter(|(index, _)| counted[*index] == Some(*index)) {
-            let Located { contest, station, region, constituency, .. } = protocol.located;
             for origin in [protocol.origin].iter().chain(&protocol.extra_rows) {
                 self.assembled.rows_counted[origin.source_file] += 1;
             }
-            let count = Count::of_station(protocol.votes, protocol.accounts);
-            let count = StationCount { station, region, constituency, count };
-            entries.entry(contest).or_default().push(StationEntry::from_protocol(protocol.origin, count));
+            let (contest, count) = (protocol.located.contest, Count::of_station(protocol.votes, protocol.accounts));
+            entries.entry(contest).or_default().push(StationEntry::from_protocol(
+                protocol.origin,
+                protocol.located,
+                count,
+            ));
         }
         entries.retain(|_, entries| !entries.is_empty());
         entries
@@ -406,20 +418,23 @@ impl Assembler<'_> {
         let mut entries: BTreeMap<usize, Vec<StationEntry>> = BTreeMap::new();
         let mut tallies = tallies.into_iter().peekable();
         while let Some(mut sum) = tallies.next() {
-            while let Some(tally) = tallies.next_if(|tally| key(tally) == key(&sum)) {
-                self.check_region(&mut sum, &tally);
-                add_tally(&mut sum, &tally);
-            }
             let contest = sum.located.contest;
+            let votes_each = self.scope.settings.election.contests[contest].votes_each;
+            let others: Vec<_> = std::iter::from_fn(|| tallies.next_if(|tally| key(tally) == key(&sum))).collect();
+            let groups = station_groups(&sum, &others, votes_each);
+            for tally in &others {
+                self.check_region(&mut sum, tally);
+                add_tally(&mut sum, tally);
+            }
             if sum.weighted > 0 && !matches!(group, SourceGroup::Check(_)) {
                 let Located { constituency, station, .. } = &sum.located;
                 self.assembled.weighted.insert(self.scope.contest_id(contest), constituency, station, sum.weighted);
             }
-            let votes_each = self.scope.settings.election.contests[contest].votes_each;
-            entries
-                .entry(contest)
-                .or_default()
-                .push(StationEntry { first_row: None, count: station_count(sum, votes_each) });
+            entries.entry(contest).or_default().push(StationEntry {
+                first_row: None,
+                count: station_count(sum, votes_each),
+                groups,
+            });
         }
         entries
     }
@@ -522,6 +537,19 @@ fn add_tally(sum: &mut Tally, tally: &Tally) {
     sum.invalid += tally.invalid;
     sum.overvoted += tally.overvoted;
     sum.weighted += tally.weighted;
+}
+
+/// Returns the groups of a station's tallies.
+fn station_groups(first: &Tally, others: &[Tally], votes_each: u64) -> Option<Arc<Groups>> {
+    if others.iter().all(|tally| tally.located.groups == first.located.groups) {
+        return first.located.groups.clone();
+    }
+    let part = |tally: &Tally| GroupCount {
+        name: tally.located.group().unwrap_or_default().to_owned(),
+        count: station_count(tally.clone(), votes_each).count,
+        weighted: (tally.weighted > 0).then_some(tally.weighted),
+    };
+    Some(Arc::new(Groups::Several(std::iter::once(first).chain(others).map(part).collect())))
 }
 
 /// Converts a tally of ballots into a station's votes and ballot accounts.

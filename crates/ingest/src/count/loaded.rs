@@ -14,6 +14,8 @@ use saylau_tally::replacement::EarlierResults;
 use saylau_tally::secrecy::Policy;
 use std::collections::BTreeMap;
 
+use super::groups::StationGroups;
+
 /// Everything read from an election folder: the definition, the counts and the findings.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Loaded {
@@ -22,6 +24,9 @@ pub struct Loaded {
     /// The count of each contest, in the same order as `election.contests`. A contest with no counted rows has no
     /// stations.
     pub counts: Vec<ContestCount>,
+    /// The groups of each contest's stations, if the count was asked to group by a column.
+    #[doc(hidden)]
+    pub groups: Vec<StationGroups>,
     /// The rankings of ranked-choice contests, for [`keep_paths`](saylau_tally::law::keep_paths). They are never
     /// published.
     pub rankings: Rankings,

@@ -13,6 +13,7 @@ mod election;
 pub(crate) mod files;
 pub(crate) mod findings;
 pub(crate) mod grouped;
+pub(crate) mod groups;
 pub(crate) mod inputs;
 pub(crate) mod list_settings;
 pub(crate) mod lists;
@@ -129,7 +130,8 @@ pub fn load_by_profile(
     let input = Input { folder: &folder, files: &Files::new(Digests::Compute), options };
     let names: Vec<String> = files.iter().map(|(_, name)| name.clone()).collect();
     with_thread_pool(options, || {
-        let file = ElectionFile::named(name, profile)?;
+        let mut file = ElectionFile::named(name, profile)?;
+        file.group_by = options.group_by.map(str::to_owned);
         let mut settings = file.profile_settings(&names, &[])?;
         let mut read = None;
         if settings.sources.iter().any(|source| matches!(source.contest, ContestSelector::Columns(_))) {
@@ -156,6 +158,7 @@ fn count(toml: &Bytes, input: Input) -> Result<Loaded, Error> {
     with_thread_pool(input.options, || {
         let mut file = ElectionFile::new(&toml.content)?;
         file.release = input.options.as_release_0_7.then_some(Release::V0_7);
+        file.group_by = input.options.group_by.map(str::to_owned);
         count_by(toml, &file, file.settings()?, None, input)
     })
 }
@@ -194,7 +197,7 @@ fn count_by(
     inputs.reload_for_quoting(&scope, folder, &mut files, &assembled.rejected)?;
     let set_aside = inputs.set_aside(&scope, &files, &assembled.rejected);
 
-    let counts = take_counts(&scope, &mut assembled);
+    let (counts, groups) = take_counts(&scope, &mut assembled);
     let first_counts = annulments::first_counts(&scope, &counts, &annulled);
     let mut election = complete_election(&scope, &first_counts, annulled);
     findings.extend(annulments::findings(&scope, &election));
@@ -231,6 +234,7 @@ fn count_by(
     Ok(Loaded {
         election,
         counts,
+        groups,
         rankings,
         expected,
         lists,

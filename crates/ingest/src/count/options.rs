@@ -19,6 +19,8 @@ pub struct Options<'a> {
     pub progress: Option<&'a (dyn Fn(u64) + Sync)>,
     /// Opens the signed results of lower commissions. By default, an election that has any is an error.
     pub open_signed: OpenSigned,
+    /// The header or position of a column by which the figures are also [grouped](crate::Loaded::groups).
+    pub group_by: Option<&'a str>,
     /// Whether to count as releases up to 0.7 did, including their faults. This is only for verifying their results.
     #[doc(hidden)]
     pub as_release_0_7: bool,
@@ -32,6 +34,7 @@ impl Default for Options<'_> {
             max_bytes: None,
             progress: None,
             open_signed: lower_commissions::reject_signed,
+            group_by: None,
             as_release_0_7: false,
         }
     }

@@ -2,6 +2,7 @@
 
 use std::borrow::Cow;
 use std::collections::{BTreeMap, HashSet};
+use std::sync::Arc;
 
 use rustc_hash::FxHashMap;
 use saylau_manifest::{Constituencies, ContestSelector, ContestSettings, ElectionFile, Settings, SourceSettings};
@@ -15,6 +16,7 @@ use saylau_tally::mapping::Meaning;
 use saylau_tally::text::{Id, is_control};
 use toml::Spanned;
 
+use super::groups::{self, Groups};
 use super::lower_commissions::Part;
 use super::register::Register;
 
@@ -158,6 +160,15 @@ pub(crate) struct Located {
     pub constituency: Id,
     /// The index of the constituency's ballot paper.
     pub ballot: usize,
+    /// The groups of the row or protocol, if its file has the column of `--by`.
+    pub groups: Option<Arc<Groups>>,
+}
+
+impl Located {
+    /// Returns the cell of a ballot in the column of `--by`, if there is one.
+    pub(crate) fn group(&self) -> Option<&str> {
+        if let Groups::One(name) = self.groups.as_deref()? { Some(name) } else { None }
+    }
 }
 
 /// Resolves a row's contest, station, region and constituency from the columns that name them.
@@ -167,6 +178,7 @@ pub(crate) struct Locator {
     station_else: Vec<usize>,
     region: Option<usize>,
     constituency: Option<usize>,
+    group: Option<usize>,
     /// Maps alternative spellings of places to their canonical names.
     spellings: BTreeMap<String, String>,
 }
@@ -187,6 +199,7 @@ impl Locator {
         };
         let optional =
             |column: &Option<Spanned<ColumnName>>| column.as_ref().map(|name| sheet.column(name, file)).transpose();
+        let (region, constituency) = (optional(&source.region)?, optional(&source.constituency)?);
         Ok(Self {
             contest: match &source.contest {
                 ContestSelector::Fixed(contest) => ContestSource::Source(*contest),
@@ -195,8 +208,9 @@ impl Locator {
             },
             station: all(&source.station)?,
             station_else: all(&source.station_else)?,
-            region: optional(&source.region)?,
-            constituency: optional(&source.constituency)?,
+            region,
+            constituency,
+            group: groups::column(source, sheet, file, [region, constituency]),
             spellings: source.ballots.places.clone(),
         })
     }
@@ -233,9 +247,9 @@ impl Locator {
         }
     }
 
-    /// Returns the indices of all contest, station, region and constituency columns.
+    /// Returns the indices of all contest, station, region, constituency and group columns.
     pub(crate) fn columns(&self) -> Vec<usize> {
-        self.meanings().into_iter().flat_map(|(_, columns)| columns).collect()
+        self.meanings().into_iter().flat_map(|(_, columns)| columns).chain(self.group).collect()
     }
 
     /// Returns the location columns, grouped by meaning.
@@ -290,9 +304,12 @@ impl Locator {
             constituency: cell(self.constituency),
             region: cell(self.region),
         };
-        cells.locate(scope, contest, name).map_err(|reason| match self.column_with_control_character(row) {
-            Some(column) if reason.code == Code::StationUnknown => Reason::at(Code::NameUnusable, column),
-            _ => reason,
+        let groups = cell(self.group).map(|(_, name)| Arc::new(Groups::One(name.to_owned())));
+        cells.locate(scope, contest, name).map(|located| Located { groups, ..located }).map_err(|reason| {
+            match self.column_with_control_character(row) {
+                Some(column) if reason.code == Code::StationUnknown => Reason::at(Code::NameUnusable, column),
+                _ => reason,
+            }
         })
     }
 
@@ -330,7 +347,7 @@ impl PlaceCells<'_> {
             let constituencies = &scope.settings.election.contests[contest].constituencies;
             constituencies.get(ballot).and_then(|constituency| constituency.region.clone())
         });
-        Ok(Located { contest, station, region, constituency, ballot })
+        Ok(Located { contest, station, region, constituency, ballot, groups: None })
     }
 
     fn constituency(&self, scope: &Scope, contest: usize, registered: Option<&Id>) -> Result<(Id, usize), Reason> {

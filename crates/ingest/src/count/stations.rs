@@ -15,8 +15,9 @@ use saylau_tally::mapping::Mapping;
 use saylau_tally::outcome::Value;
 use saylau_tally::relations;
 
-use super::assemble::{Assembled, SourceGroup, assemble};
+use super::assemble::{Assembled, SourceGroup, StationEntry, assemble};
 use super::findings::{FindingExt, cross_check, impossible, skipped};
+use super::groups::StationGroups;
 use super::inputs::{Inputs, RowCounts};
 use super::loaded::StationRows;
 use super::readers::mapping::Mappings;
@@ -234,15 +235,19 @@ pub(crate) fn as_check_finding(contradiction: &Finding) -> Finding {
         .with_text("figures", figures)
 }
 
-pub(crate) fn take_counts(scope: &Scope, assembled: &mut Assembled) -> Vec<ContestCount> {
+pub(crate) fn take_counts(scope: &Scope, assembled: &mut Assembled) -> (Vec<ContestCount>, Vec<StationGroups>) {
     let contests = scope.settings.election.contests.iter().enumerate();
     contests
         .map(|(index, contest)| {
             let entries = assembled.stations.remove(&(SourceGroup::Count, index)).unwrap_or_default();
+            let groups = entries.iter().filter_map(|StationEntry { count, groups, .. }| {
+                groups.clone().map(|groups| (count.constituency.clone(), count.station.clone(), groups))
+            });
+            let groups = groups.collect();
             let mut stations: Vec<_> = entries.into_iter().map(|entry| entry.count).collect();
             // `collect` reused the allocation of the entries, which are larger.
             stations.shrink_to_fit();
-            ContestCount { contest: contest.id.clone(), stations }
+            (ContestCount { contest: contest.id.clone(), stations }, groups)
         })
-        .collect()
+        .unzip()
 }

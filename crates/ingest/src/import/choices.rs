@@ -169,6 +169,13 @@ impl DraftChoices {
         self.kind != Kind::Custom || self.rule.is_some() || self.has_named_rules()
     }
 
+    /// Returns `true` if an option is set that means something only with a kind or a rule.
+    pub fn needs_rule(&self) -> bool {
+        let is_set = |own: &Self| own.seats.is_some() || own.threshold.is_some() || own.base.is_some();
+        let mut all = self.questions.iter().map(|(_, own)| own).chain([self]);
+        all.any(is_set) || self.method.is_some() || self.date.is_some() || self.title.is_some()
+    }
+
     /// Returns `true` if the vote is on a question with the answers yes and no.
     pub fn is_question(&self) -> bool {
         self.kind.is_question() || self.rule == Some(Rule::Question)

@@ -25,7 +25,7 @@ mod options;
 pub(crate) mod paper;
 pub(crate) mod papers;
 pub(crate) mod parts;
-mod people;
+
 pub(crate) mod places;
 mod profiles;
 mod ranks;
@@ -54,7 +54,7 @@ use self::contests::Contest;
 use self::paper::Paper;
 use crate::count::loaded::Loaded;
 use crate::questions::{self, Check};
-use crate::table::Table;
+use crate::table::{Table, people};
 
 pub use self::choices::{DraftChoices, RankedChoices, title_of};
 pub use self::manifest::{Draft, name, sentence};

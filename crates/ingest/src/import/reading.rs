@@ -11,12 +11,13 @@ use saylau_tally::count::Account;
 use super::contests::Contest;
 use super::paper::{Meaning, Paper};
 use super::votes::{self, Vote};
-use super::{Argument, Request, Role, agenda, group_by, joined, people, sources};
+use super::{Argument, Request, Role, agenda, group_by, joined, sources};
 use crate::dictionary::words;
 use crate::questions::listed;
 use crate::questions::question::printable;
 use crate::table::filter::RowFilter;
 use crate::table::head::{parse_rows, sheet_name};
+use crate::table::people;
 use crate::table::{RowKind, Shape, Table, ballots};
 
 /// How many distinct values of a column are shown.

@@ -13,10 +13,11 @@ use saylau_sources::opening::OpenSettings;
 use super::contests::is_runoff;
 use super::paper::Paper;
 use super::{Argument, ImportError, Request, Role, column_questions, forms, ranks, roles, shape, totals};
+use crate::count::groups::Level;
 use crate::dictionary::names::key;
 use crate::dictionary::words;
 use crate::questions::{self, Asker};
-use crate::table::filter::RowFilter;
+use crate::table::filter::{RowFilter, resolve};
 use crate::table::head::{self, Head};
 use crate::table::{Shape, Table, ballots, paths};
 
@@ -37,6 +38,12 @@ pub(crate) fn read(
         return Ok(tables);
     }
     roles::apply_options(&mut tables, request)?;
+    if let Some(name) = request.options.group_by.filter(|name| Level::from_name(name).is_none())
+        && request.known.is_empty()
+    {
+        let found = tables.iter().map(|table| resolve(table, name).map(drop)).reduce(Result::or);
+        found.transpose().map_err(|detail| msg!("code-with-detail", text = format!("--by {name}"), detail))?;
+    }
     name_files(&mut tables);
     find_rounds(&mut tables, request);
     let digests = request.passes.digests_for(tables.len());

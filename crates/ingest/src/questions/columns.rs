@@ -83,7 +83,7 @@ pub(crate) fn check_unused(table: &Table, with_figures: bool, asker: &mut Asker)
             if may_count {
                 answers.push(ignore(table, column));
                 asker.ask_unless(column_subject(table, column), Check::ColumnUnexplained, place, text, answers);
-            } else {
+            } else if table.group != Some(column) {
                 unlikely.push((column, place, text, answers));
             }
         }

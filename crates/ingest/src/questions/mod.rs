@@ -24,7 +24,7 @@ use crate::table::Table;
 pub(crate) use self::asker::{Asker, column_subject, listed};
 pub use self::check::Check;
 pub use self::figures::check_voters;
-pub use self::stored::StoredTables;
+pub use self::stored::{StoredTables, load_groups};
 
 /// Checks the names and figures of a count. `tables` provide their locations.
 pub(crate) fn check_count(loaded: &Loaded, format: &ElectionFormat, tables: &[Table], asker: &mut Asker) {

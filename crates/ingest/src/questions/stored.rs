@@ -16,7 +16,7 @@ use super::figures::check_voters;
 use super::question::{Answer, ImportError, Question};
 use super::{Check, check_count, columns, rows};
 use crate::count::Input;
-use crate::count::files::Files;
+use crate::count::files::{Digests, Files};
 use crate::count::loaded::Loaded;
 use crate::count::options::Options;
 use crate::table::Table;
@@ -30,13 +30,7 @@ impl StoredTables {
     pub fn open(dir: &InputPath, files: &Files, options: &Options) -> Self {
         let open = || {
             let folder = Folder::at(dir)?;
-            let file = ElectionFile::new(&folder.read(saylau_manifest::FILE)?.content)?;
-            crate::table::stored::open(
-                &file,
-                &file.settings()?,
-                &file.format()?.reading,
-                Input { folder: &folder, files, options },
-            )
+            open_tables(&folder.read(saylau_manifest::FILE)?.content, Input { folder: &folder, files, options })
         };
         Self(open())
     }
@@ -72,6 +66,22 @@ impl StoredTables {
         }
         if questions.is_empty() { check_voters(loaded) } else { Err(ImportError::Questions(questions)) }
     }
+}
+
+fn open_tables(toml: &[u8], input: Input) -> Result<Vec<Table>, Error> {
+    let file = ElectionFile::new(toml)?;
+    crate::table::stored::open(&file, &file.settings()?, &file.format()?.reading, input)
+}
+
+/// Counts an election whose questions have been answered, for its groups by the column that `options` name.
+///
+/// # Errors
+///
+/// Returns an error if a file cannot be read, or the votes may not be added up by that column.
+pub fn load_groups(toml: &str, inputs: &[(InputPath, String)], options: &Options) -> Result<Loaded, Error> {
+    let files = Files::new(Digests::Skip);
+    open_tables(toml.as_bytes(), Input { folder: &Folder::from_inputs(inputs), files: &files, options })?;
+    files.load(toml, inputs, options)
 }
 
 /// Leaves a question the answers that a folder takes. Returns `None` if `confirmed` cannot dismiss it, because the count

@@ -13,7 +13,7 @@ use saylau_sources::row_rules::CellMatcher;
 
 use super::head::clean;
 use super::rows::Rows;
-use super::{RowKind, Table, Value};
+use super::{RowKind, Table, Value, group};
 use crate::count::files::Files;
 use crate::count::grouped::{BallotFile, GroupRows};
 use crate::count::options::Options;
@@ -29,6 +29,9 @@ const FEW_VALUES: usize = 64;
 const MAX_WEIGHT_DECIMALS: u8 = 6;
 /// Reads all rows of the tables of ballots among `tables`.
 pub(crate) fn read(tables: &mut [Table], files: &Files, options: &Options) -> Result<(), Error> {
+    if let Some(name) = options.group_by {
+        tables.iter_mut().try_for_each(|table| group::select(table, name))?;
+    }
     let mut tables: Vec<&mut Table> = tables.iter_mut().filter(|table| table.contains_ballots()).collect();
     if tables.is_empty() {
         return Ok(());
@@ -80,7 +83,7 @@ fn ballot_file(table: &Table) -> BallotFile {
         .iter()
         .map(|(own, _)| *own)
         .chain(table.skipped.iter().filter(|rule| needs_cells(rule)).map(|(own, _)| *own));
-    let kept: Vec<usize> = filtered.chain(table.within.iter().copied()).collect();
+    let kept: Vec<usize> = filtered.chain(table.within.iter().copied()).chain(table.group).collect();
     let is_free = |column: &usize| !kept.contains(column);
     let differs_by_ballot = |column: &usize| match table.roles[*column] {
         Some(Role::Voter) => true,

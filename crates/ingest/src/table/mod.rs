@@ -5,8 +5,10 @@ pub(crate) mod evidence;
 pub(crate) mod figures;
 pub(crate) mod filter;
 pub(crate) mod form;
+pub(crate) mod group;
 pub(crate) mod head;
 pub mod paths;
+pub(crate) mod people;
 pub(crate) mod rows;
 pub(crate) mod stored;
 pub(crate) mod trailer;
@@ -115,6 +117,8 @@ pub(crate) struct Table {
     pub lowest: Vec<u64>,
     /// The columns in which the user says that ballot numbers restart.
     pub within: Vec<usize>,
+    /// The column of `--by`.
+    pub group: Option<usize>,
     /// The columns whose empty cells repeat the cell above.
     pub merged: Vec<usize>,
     /// Whether the rows are places without a name, which are added up.
@@ -156,6 +160,7 @@ impl Table {
             reduced: BTreeMap::new(),
             lowest: Vec::new(),
             within: Vec::new(),
+            group: None,
             merged: Vec::new(),
             are_rows_added: false,
             notes: Vec::new(),

@@ -43,16 +43,68 @@ fn choice_name<'e>(id: &'e Id, election: &'e Election) -> &'e str {
     option.map_or(id.as_str(), option_name)
 }
 
+/// The `--lot` and `--ruling` options that have not been applied yet.
+pub(crate) struct Answers<'a> {
+    open: Vec<Answer<'a>>,
+    decisions: &'a Decisions,
+    /// The decisions that the election had before.
+    stored: Vec<RecordedDecision>,
+}
+
+impl<'a> Answers<'a> {
+    pub(crate) fn new(decisions: &'a Decisions, stored: Vec<RecordedDecision>) -> Self {
+        let lots = decisions.lots.iter().map(|chosen| Answer { by: DecisionKind::Lot, chosen });
+        let rulings = decisions.rulings.iter().map(|chosen| Answer { by: DecisionKind::Ruling, chosen });
+        Self { open: lots.chain(rulings).collect(), decisions, stored }
+    }
+
+    pub(crate) fn is_empty(&self) -> bool {
+        self.open.is_empty()
+    }
+
+    /// Removes the first answer and the others to the same question, and returns their decision. Returns `None` if the
+    /// election has that decision already.
+    pub(crate) fn next_decision(
+        &mut self,
+        results: &[ContestResult],
+        election: &Election,
+    ) -> Result<Option<RecordedDecision>, ImportError> {
+        let Self { open: answers, decisions, stored } = self;
+        let Some(&answer) = answers.first() else { return Ok(None) };
+        let open = open_questions(results).find(|(.., question)| answer.find_in(&question.among, election).is_some());
+        let Some((contest, constituency, question)) = open else {
+            // When a command is repeated, its decisions are already stored in the folder.
+            let is_chosen = |id: &Id| answer.find_in(std::slice::from_ref(id), election).is_some();
+            let chosen =
+                stored.iter_mut().map(|decision| &mut decision.chosen).find(|chosen| chosen.iter().any(is_chosen));
+            chosen.ok_or_else(|| unmatched_answer_error(answer, results, election))?.retain(|id| !is_chosen(id));
+            answers.remove(0);
+            return Ok(None);
+        };
+        let mut chosen: Vec<Id> = Vec::new();
+        answers.retain(|other| {
+            let id = other.find_in(&question.among, election).filter(|id| !chosen.contains(id));
+            let id = if other.by == answer.by && (chosen.len() as u64) < question.choose { id } else { None };
+            chosen.extend(id.cloned());
+            id.is_none()
+        });
+        if (chosen.len() as u64) < question.choose {
+            let tied = quoted_names(question.among.iter().map(|id| choice_name(id, election)));
+            return Err(answer.error(msg!("lot-count-mismatch", count = question.choose, tied)));
+        }
+        let (contest, constituency, among) = (contest.clone(), constituency.clone(), question.among.clone());
+        let (author, date) = (decisions.author.as_deref().map(Text::same), decisions.day);
+        let (question, by) = (question.kind, answer.by);
+        Ok(Some(RecordedDecision { contest, constituency, question, among, chosen, by, author, date }))
+    }
+}
+
 impl Editor<'_> {
     /// Applies each `--lot` and `--ruling` to the open question that it answers. If that leads to a runoff, completes
     /// the runoff's ballot paper too.
     pub(super) fn apply_decisions(&mut self) -> Result<(), ImportError> {
-        let Decisions { lots, rulings, .. } = self.request.decisions;
-        let lots = lots.iter().map(|chosen| Answer { by: DecisionKind::Lot, chosen });
-        let rulings = rulings.iter().map(|chosen| Answer { by: DecisionKind::Ruling, chosen });
-        let mut answers: Vec<_> = lots.chain(rulings).collect();
         let has_runoff = self.loaded()?.election.contests.iter().any(is_second_round);
-        let mut stored = self.loaded.decisions.clone();
+        let mut answers = Answers::new(self.request.decisions, self.loaded.decisions.clone());
         while has_runoff || !answers.is_empty() {
             let results = match self.decide()? {
                 Ok(results) => results,
@@ -63,34 +115,12 @@ impl Editor<'_> {
                 // The caller that determines the outcome reports this error later.
                 Err(_) => break,
             };
-            let Some(&answer) = answers.first() else { break };
-            let election = &self.loaded()?.election;
-            let open =
-                open_questions(&results).find(|(.., question)| answer.find_in(&question.among, election).is_some());
-            let Some((contest, constituency, question)) = open else {
-                // When a command is repeated, its decisions are already stored in the folder.
-                let is_chosen = |id: &Id| answer.find_in(std::slice::from_ref(id), election).is_some();
-                let chosen =
-                    stored.iter_mut().map(|decision| &mut decision.chosen).find(|chosen| chosen.iter().any(is_chosen));
-                chosen.ok_or_else(|| unmatched_answer_error(answer, &results, election))?.retain(|id| !is_chosen(id));
-                answers.remove(0);
-                continue;
-            };
-            let mut chosen: Vec<Id> = Vec::new();
-            answers.retain(|other| {
-                let id = other.find_in(&question.among, election).filter(|id| !chosen.contains(id));
-                let id = if other.by == answer.by && (chosen.len() as u64) < question.choose { id } else { None };
-                chosen.extend(id.cloned());
-                id.is_none()
-            });
-            if (chosen.len() as u64) < question.choose {
-                let tied = quoted_names(question.among.iter().map(|id| choice_name(id, election)));
-                return Err(answer.error(msg!("lot-count-mismatch", count = question.choose, tied)));
+            if answers.is_empty() {
+                break;
             }
-            let (contest, constituency, among) = (contest.clone(), constituency.clone(), question.among.clone());
-            let (author, date) = (self.request.decisions.author.as_deref().map(Text::same), self.request.decisions.day);
-            let (question, by) = (question.kind, answer.by);
-            self.record(RecordedDecision { contest, constituency, question, among, chosen, by, author, date });
+            if let Some(decision) = answers.next_decision(&results, &self.loaded()?.election)? {
+                self.record(decision);
+            }
         }
         Ok(())
     }

@@ -282,7 +282,7 @@ pub(crate) fn election_folder_path(out: &Path) -> Result<PathBuf, Error> {
 }
 
 /// Returns the base name shared by a result and its election folder.
-fn base_name(out: &Path) -> Result<String, Error> {
+pub(crate) fn base_name(out: &Path) -> Result<String, Error> {
     let name = out.file_name().ok_or_else(missing_output_error)?.to_string_lossy();
     Ok(name.strip_suffix("-result").unwrap_or(&name).to_owned())
 }

@@ -48,6 +48,7 @@ pub(crate) struct Settings {
     /// Whether to hold stations that would reveal a vote where possible, and else to count them, instead of asking.
     pub holds_small: bool,
     pub scanner: Scanner,
+    pub group_by: Option<String>,
     pub max_bytes: Option<u64>,
 }
 
@@ -177,6 +178,7 @@ impl Settings {
             "lower-commissions" => named_files.push((InputKind::LowerCommissions, owned)),
             "lists" => named_files.push((InputKind::Lists, owned)),
             "completes" => named_files.push((InputKind::Completed, owned)),
+            "previous" => named_files.push((InputKind::Previous, owned)),
             "by-election" => hierarchy.is_by_election = value.parse_bool()?,
             "law" => self.edition = Some(find_edition(text)?),
             "quorum" => self.quorum = Some(require_percent(option, text, parse_threshold(option, text, text)?)?),

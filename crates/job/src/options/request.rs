@@ -140,6 +140,8 @@ pub(crate) struct Hierarchy {
     pub completes: Option<InputPath>,
     /// Whether those seats were filled and have become vacant.
     pub is_by_election: bool,
+    /// The result of an earlier election, which the report compares with.
+    pub previous: Option<InputPath>,
 }
 
 impl Decisions {

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::mem::discriminant;
 use std::path::Path;
 
+use saylau_i18n::message::msg;
 use saylau_tally::count::ContestSums;
 use saylau_tally::election::{Contest, Election};
 use saylau_tally::text::Id;
@@ -33,7 +34,8 @@ impl Error {
 ///
 /// # Errors
 ///
-/// Returns [`Error::Occupied`] if it is the result of another election.
+/// Returns [`Error::Occupied`] if it is the result of another election, and [`Error::NotAResult`] if a what-if would
+/// replace a result.
 pub fn decide(out: &Path, new: &Record) -> Result<Overwrite, Error> {
     // Nothing is known about a damaged result or one from a later release.
     let Ok(old) = read_record_at(out) else { return Ok(Overwrite::Keep) };
@@ -44,6 +46,10 @@ pub fn decide(out: &Path, new: &Record) -> Result<Overwrite, Error> {
         && (has_same_votes || has_same_names(before, after));
     if !is_same {
         return Err(Error::occupied_by(out, before));
+    }
+    if new.is_what_if() && !old.is_what_if() {
+        let (name, reason) = (msg!("noun-what-if"), msg!("reason-what-if-keeps-result"));
+        return Err(Error::NotAResult { path: out.to_owned(), name, reason });
     }
     let outcomes = replaced::outcomes(&old);
     let has_other_outcome = outcomes.iter().any(|earlier| replaced::outcome_in(&new.results, earlier) != earlier.outcome.as_ref())

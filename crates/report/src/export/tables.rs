@@ -81,7 +81,7 @@ fn station_columns() -> Vec<Column> {
 /// Builds all tables, the most important first.
 pub(super) fn build_all(source: &Source) -> Result<Vec<ExportTable>, Error> {
     let mut tables =
-        vec![votes_table(source), ballots_table(source), options_table(source), outcome_table(source.record)];
+        vec![votes_table(source), ballots_table(source), options_table(source), Ok(outcome_table(source.record))];
     tables.extend((!source.record.parts.figures.is_empty()).then(|| parts_table(source.record)));
     tables.extend((!source.record.deputies.is_empty()).then(|| deputies_table(source.record)));
     let has_annulments = source.record.election.contests.iter().any(|contest| !contest.annulments.is_empty());
@@ -90,7 +90,7 @@ pub(super) fn build_all(source: &Source) -> Result<Vec<ExportTable>, Error> {
 }
 
 /// Builds `outcome.csv`, as it is in the result. It has no key, because two candidates may have the same name.
-fn outcome_table(record: &Record) -> Result<ExportTable, Error> {
+fn outcome_table(record: &Record) -> ExportTable {
     let decimal = |name, title| Column { kind: "number", ..Column::text(name, title).optional() };
     let columns = vec![
         Column::text("contest", "stations-contest"),
@@ -103,8 +103,8 @@ fn outcome_table(record: &Record) -> Result<ExportTable, Error> {
         Column::text("status", "column-result"),
         Column::number("seats", "column-seats").optional(),
     ];
-    let bytes = outcome_csv(record)?;
-    Ok(ExportTable { file: outcome_csv::FILE, title: "column-outcome", columns, key: &[], foreign_keys: &[], bytes })
+    let bytes = outcome_csv::outcome_table(record).to_csv();
+    ExportTable { file: outcome_csv::FILE, title: "column-outcome", columns, key: &[], foreign_keys: &[], bytes }
 }
 
 /// Builds `annulled.csv`, with a row for each figure of an annulled station. No other table has these figures.

@@ -48,6 +48,7 @@ use crate::view::palette::Palette;
 use crate::view::parts::PartsTable;
 use crate::view::previous::PreviousView;
 use crate::view::status::{self, banner, reasons};
+use crate::view::unusual::UnusualView;
 use crate::view::{law, lookup, rounds, titles};
 
 pub use composition::composition_page;
@@ -112,6 +113,7 @@ struct Part<'a> {
     /// The other margins, which are folded.
     more: Vec<MarginView>,
     no_margins: Option<String>,
+    unusual: Vec<UnusualView>,
     /// The comparison with an earlier election.
     since: Option<PreviousView>,
     deputies: Vec<ListDeputies>,
@@ -196,6 +198,7 @@ impl Part<'_> {
                 key!("section-regions"),
                 only_contest.is_some_and(|only_contest| only_contest.map.is_some() || only_contest.regions.is_some()),
             ),
+            ("unusual", key!("section-unusual"), !self.unusual.is_empty()),
             ("stations", key!("section-stations"), self.stations_note.is_some()),
             ("law", key!("section-how"), decided.is_some_and(|decided| !decided.steps.is_empty())),
             (
@@ -232,7 +235,7 @@ pub(crate) fn render_report(record: &Record, stations: Stations, signed: &[Id], 
         parts.push(render_part(
             record,
             (signed, alone),
-            Summary { headline: &headline, chamber, stations: stations.number },
+            Summary { headline: &headline, chamber, stations: &stations },
             &words,
             &sha256,
         )?);
@@ -331,7 +334,7 @@ fn banner_style(banner: impl Fn(&Words) -> Option<String>) -> Option<String> {
 struct Summary<'a> {
     headline: &'a Headline,
     chamber: Option<Chamber>,
-    stations: u64,
+    stations: &'a Stations,
 }
 
 fn render_part(
@@ -367,7 +370,7 @@ fn render_part(
     let first = contests.first();
     let facts = lead.zip(first).map(|(lead, view)| facts::contest_facts(record, lead, view.turnout.clone(), words));
     let note = if alone { key!("stations-need-script") } else { key!("stations-without-script") };
-    let note = || words.say_number(note, "stations", stations);
+    let note = || words.say_number(note, "stations", stations.number);
     let (title, inputs) = (titles::election(&record.election, words), InputsView::new(record, words));
     let margins = closeness::closest_margins(record, MAX_MARGINS, words);
     let mut nearest = near_misses(record, &margins, MAX_MARGINS, words);
@@ -401,7 +404,8 @@ fn render_part(
         since: PreviousView::new(record, &palette, words),
         deputies: ListDeputies::all(record, words),
         parts: PartsTable::all(record, words),
-        stations_note: (stations > 1).then(note),
+        stations_note: (stations.number > 1).then(note),
+        unusual: UnusualView::all(record, &stations.screenings, words),
         reasons: reasons(record, words),
         commission: record.commission.as_ref().map(|commission| CommissionView::new(commission, signed, words)),
         corrections: CorrectionsView::new(record, words),

@@ -20,6 +20,7 @@ use saylau_tally::text::{Id, Language, Text};
 use serde::ser::{Serialize, Serializer};
 
 use super::packed::{self, Predictor};
+use crate::analysis::unusual::{self, Screening};
 use crate::format::render_error;
 use crate::view::abstentions::Abstentions;
 use crate::view::commission_decisions::OmittedStations;
@@ -62,6 +63,8 @@ pub(crate) struct Stations {
     pub(super) figures: Arc<String>,
     /// The largest number of stations in any contest.
     pub(super) number: u64,
+    /// What stands out in each contest, in display order.
+    pub(super) screenings: Vec<Screening>,
 }
 
 #[derive(serde::Serialize)]
@@ -135,10 +138,11 @@ struct StationRow<'a> {
 pub(crate) fn stations(record: &Record, counts: &[impl Borrow<ContestCount>]) -> Result<Stations, Error> {
     let regions = regions(record, counts);
     let numbers: BTreeMap<&Id, i64> = regions.iter().map(|(id, _)| *id).zip(1..).collect();
-    let (mut contests, mut bytes) = (Vec::new(), Vec::new());
+    let (mut contests, mut screenings, mut bytes) = (Vec::new(), Vec::new(), Vec::new());
     for (_, contest, result) in rounds::display_order(record) {
         let empty = ContestCount { contest: contest.id.clone(), stations: Vec::new() };
         let count = counts.iter().map(Borrow::borrow).find(|count| count.contest == contest.id).unwrap_or(&empty);
+        screenings.extend(unusual::screen(record, contest, count));
         contests.push(pack_contest(
             record,
             ContestResult { contest, determinations: &result.determinations, count },
@@ -160,7 +164,12 @@ pub(crate) fn stations(record: &Record, counts: &[impl Borrow<ContestCount>]) ->
     // The figures of many stations are mostly noise, in which a long search for matches finds little.
     bytes = miniz_oxide::deflate::compress_to_vec(&bytes, if bytes.len() > 256 << 10 { 1 } else { 8 });
     let figures = base64::encode(&bytes).into();
-    Ok(Stations { names: serde_json::to_string(&names).map_err(render_error("report.html"))?, figures, number })
+    Ok(Stations {
+        names: serde_json::to_string(&names).map_err(render_error("report.html"))?,
+        figures,
+        number,
+        screenings,
+    })
 }
 
 /// Returns the election's regions in order, followed by any that only stations refer to.

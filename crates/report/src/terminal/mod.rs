@@ -1,5 +1,6 @@
 //! Text output for terminals.
 
+mod analysis;
 pub(crate) mod audit;
 pub(crate) mod comparison;
 mod constituencies;

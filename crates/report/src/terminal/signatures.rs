@@ -29,7 +29,7 @@ pub fn render_to_sign(to_sign: &ToSign, language: Language) -> String {
     if record.provisional {
         let _ = writeln!(text, "  {}", tr!(words, "standing-provisional"));
     }
-    if record.is_what_if() {
+    if record.is_under_other_edition() {
         let _ = writeln!(text, "  {}", tr!(words, "standing-what-if", name = record.edition.name));
     }
     for line in who_won(record, words.language()) {

@@ -8,7 +8,7 @@ use saylau_record::difference::{Difference, difference, json_difference};
 use saylau_record::error::Error;
 use saylau_record::proof::tree;
 use saylau_record::record::{Edition, FindingsRecord, Record};
-use saylau_record::release::PROGRAM;
+use saylau_record::release::{PROGRAM, former_release};
 use saylau_record::tables::{cell, rejected_csv, results_csv};
 use saylau_record::{annulments, corrections, digest, secrecy};
 use saylau_tally::count::{ContestCount, ContestSums, StationCount};
@@ -276,7 +276,7 @@ pub(super) fn check_outcomes(record: &Record, edition: &law::Edition) -> Option<
 }
 
 fn check_outcome_csv(bytes: &[u8], record: &Record) -> Option<Difference> {
-    Difference::from_lines(outcome_csv::FILE, &outcome_csv(record).unwrap_or_default(), bytes)
+    Difference::from_lines(outcome_csv::FILE, &outcome_csv::outcome_table(record).to_csv(), bytes)
 }
 
 /// Returns the first difference between the recomputed result and one written by another release, in anything that bears
@@ -312,7 +312,15 @@ pub(super) fn check_figures(
         .or_else(|| json_difference("replaces", &rebuilt_record.replaces, &record.replaces))
         .or_else(|| json_difference("earlier", &rebuilt_record.earlier, &record.earlier))
         .or_else(|| json_difference("completes", &rebuilt_record.completes, &record.completes))
-        .or_else(|| json_difference("previous", &rebuilt_record.previous, &record.previous))
+        .or_else(|| {
+            let previous = match (rebuilt_record.previous.clone(), &record.previous) {
+                (Some(previous), Some(stored)) if former_release(&record.program).is_some() => {
+                    Some(previous.limited_to(stored))
+                }
+                (previous, _) => previous,
+            };
+            json_difference("previous", &previous, &record.previous)
+        })
 }
 
 /// Compares the blocking findings and the rows that were set aside. Warnings and notes differ between releases.

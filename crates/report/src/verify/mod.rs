@@ -200,7 +200,7 @@ impl Verifiable for Record {
     }
 
     fn other_edition(&self) -> Option<&str> {
-        self.is_what_if().then_some(&self.edition.name)
+        self.is_under_other_edition().then_some(&self.edition.name)
     }
 
     fn follows(&self) -> Option<&String> {

@@ -127,6 +127,7 @@ impl Verification {
         let obstacle = match (&self.state, &self.other_edition) {
             (Some(State::Certified { .. }), _) => None,
             (_, Some(edition)) => Some(("edition.name", msg!("expected-law-in-force"), Message::same(edition))),
+            (Some(State::WhatIf), _) => Some(("election.contests", msg!("expected-certified"), msg!("noun-what-if"))),
             _ if self.provisional => Some(("provisional", msg!("expected-certified"), msg!("found-provisional"))),
             // Missing signatures and open questions have already failed their own checks.
             _ => self.passed().then(|| ("", msg!("expected-certified"), msg!("noun-nothing"))),

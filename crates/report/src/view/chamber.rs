@@ -314,7 +314,9 @@ fn tally_seats(
             }
             _ => {
                 let edition = if contest.kind == ContestKind::MajilisList { record.edition.law() } else { None };
-                open += constituency.seats.or(edition.map(|edition| edition.list_seats().value)).unwrap_or(1);
+                let stated =
+                    contest.lists.what_if().and_then(|what_if| what_if.seats).map(u64::from).or(constituency.seats);
+                open += stated.or(edition.map(|edition| edition.list_seats().value)).unwrap_or(1);
             }
         }
     }

@@ -42,6 +42,7 @@ impl Headline {
             headline.stand.splice(..0, leading_lists(record, words));
             headline.stand.extend(outstanding::lines(&record.election, &record.expected, &record.sums, words));
         }
+        headline.stand.extend(super::law::what_if(record, words));
         headline.stand.extend(super::completion::line(record, words));
         headline.stand.extend(settled_ties(record, &headline.first, words));
         headline.stand.extend(against_all_remarks(record, words));

@@ -5,10 +5,10 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::view::lookup;
 use saylau_i18n::{Words, citation, tr, wording};
 use saylau_record::record::Record;
-use saylau_tally::election::{Contest, ContestKind};
+use saylau_tally::election::{Constituency, Contest, ContestKind};
 use saylau_tally::finding::Code;
 use saylau_tally::law::{Act, Citation, Edition, Evidence};
-use saylau_tally::rules::CustomRule;
+use saylau_tally::rules::{CustomRule, WhatIf};
 
 /// The year of the earliest wording of the Constitution that the program knows.
 const FIRST_WORDING: i16 = 1998;
@@ -39,12 +39,23 @@ pub(crate) fn sentences(record: &Record, words: &Words) -> Vec<String> {
 
 /// Returns the name of the edition in force on the day of voting, if a different one was applied.
 pub(crate) fn edition_in_force(record: &Record) -> Option<&'static str> {
-    if record.is_what_if() { record.edition_in_force().map(Edition::name) } else { None }
+    if record.is_under_other_edition() { record.edition_in_force().map(Edition::name) } else { None }
 }
 
 /// Returns a sentence that names the edition in force on the day of voting, if a different one was applied.
 pub(crate) fn other_edition(record: &Record, words: &Words) -> Option<String> {
     Some(tr!(words, "text-other-edition", name = edition_in_force(record)?))
+}
+
+/// Returns a sentence that names the values which a what-if replaces.
+pub(crate) fn what_if(record: &Record, words: &Words) -> Option<String> {
+    let WhatIf { bar, method, seats } = record.election.contests.iter().find_map(|contest| contest.lists.what_if())?;
+    let values = [
+        bar.map(|bar| tr!(words, "what-if-threshold", bar = wording::threshold(bar, words))),
+        method.map(|method| wording::method(method, words)),
+        seats.map(|seats| tr!(words, "text-seats", seats = seats.get())),
+    ];
+    Some(tr!(words, "what-if-values", values = values.into_iter().flatten().collect::<Vec<_>>().join(", ")))
 }
 
 /// Returns `true` if a step cites an article of the Law on Elections whose wording on that day is not available.
@@ -96,7 +107,10 @@ pub(crate) fn describe_rule(contest: &Contest, rule: &CustomRule, words: &Words)
     let &CustomRule::PartyList { seats, bar, base, method } = rule else {
         return vec![wording::capitalize(&wording::rule(rule, words))];
     };
-    let seats = contest.constituencies.iter().map(|entry| entry.seats.unwrap_or(seats)).fold(0, u64::saturating_add);
+    let what_if = contest.lists.what_if().unwrap_or_default();
+    let (bar, method) = (what_if.bar.or(bar), what_if.method.unwrap_or(method));
+    let seats_of = |paper: &Constituency| what_if.seats.map(u64::from).or(paper.seats).unwrap_or(seats);
+    let seats = contest.constituencies.iter().map(seats_of).fold(0, u64::saturating_add);
     let mut sentences =
         vec![wording::capitalize(&wording::rule(&CustomRule::PartyList { seats, bar, base, method }, words))];
     sentences.extend((contest.constituencies.len() > 1).then(|| tr!(words, "rule-in-constituencies")));

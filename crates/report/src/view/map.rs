@@ -11,7 +11,7 @@ use saylau_tally::election::{Contest, Region, Role};
 use saylau_tally::outcome::{Comparison, Determination, Outcome};
 use saylau_tally::text::Id;
 
-use crate::view::accounts::sum_counts;
+use crate::view::accounts::{participants, sum_counts};
 use crate::view::contest::{self, ballot_order};
 use crate::view::near_threshold::NearThreshold;
 use crate::view::palette::Palette;
@@ -83,7 +83,7 @@ impl MapView {
         };
         let turnout = |region: &Id| {
             let count = region_accounts(sums, region);
-            count.account(Account::Issued).zip(count.account(Account::OnList))
+            participants(contest, &count).zip(count.account(Account::OnList))
         };
         let mut modes = Vec::new();
         if record.lacks_stations() && record.progress(&contest.id).is_some() {

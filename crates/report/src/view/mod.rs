@@ -47,3 +47,4 @@ pub(crate) mod status;
 pub(crate) mod steps;
 pub(crate) mod tiles;
 pub(crate) mod titles;
+pub(crate) mod unusual;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_i18n::{Words, numbers, tr};
+use saylau_i18n::{Words, tr};
 use saylau_record::record::Record;
 use saylau_tally::CustomRule;
 use saylau_tally::count::{Account, ContestSums, Count};
@@ -11,7 +11,7 @@ use saylau_tally::outcome::{Determination, StepKey};
 use saylau_tally::text::Id;
 
 use crate::view::contest::{format_share, region_name, threshold};
-use crate::view::outstanding;
+use crate::view::{accounts, outstanding};
 
 /// The maximum number of option columns that fit on a sheet. `results.csv` has all options.
 const MAX_COLUMNS: usize = 10;
@@ -97,7 +97,7 @@ impl RegionTable {
                     || words.whole(count.stations),
                     |all| tr!(words, "regions-reported", counted = count.stations, all),
                 ),
-                turnout: turnout(count, words).unwrap_or_default(),
+                turnout: accounts::turnout(contest, count, words).unwrap_or_default(),
                 cells: order.iter().map(cell).collect(),
             }
         };
@@ -163,9 +163,4 @@ impl ShareBase {
             Self::Voters => count.account(Account::Valid),
         }
     }
-}
-
-fn turnout(count: &Count, words: &Words) -> Option<String> {
-    let (issued, on_list) = (count.account(Account::Issued)?, count.account(Account::OnList)?);
-    Some(numbers::percent(issued, on_list, words.language()))
 }

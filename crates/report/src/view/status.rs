@@ -26,6 +26,7 @@ pub(crate) fn label(record: &Record, state: &State, words: &Words) -> String {
         State::Counting(_) => tr!(words, "state-provisional"),
         State::OtherEdition { edition } => tr!(words, "state-other-edition", name = edition),
         State::Open => tr!(words, "state-open"),
+        State::WhatIf => tr!(words, "state-what-if"),
         State::Certified { signed, members } => tr!(words, "state-certified", signed, members),
 
         State::OwnRule if record.commission.is_none() => tr!(words, "state-unofficial"),

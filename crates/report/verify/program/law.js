@@ -374,8 +374,19 @@ function plurality(c, seats, citation) {
   return { kind: "elected", elected: elected.map(o => o.id) };
 }
 
+/** The rule for lists with the values that a what-if replaces, for which no provision is cited. */
+function withWhatIf(rule, { bar, method, seats } = {}) {
+  return {
+    ...rule,
+    ...(bar && { bar: readBar(bar), barCitation: CUSTOM }),
+    ...(method && { method, citation: CUSTOM }),
+    ...(seats && { seats: BigInt(seats), seatsCitation: CUSTOM }),
+  };
+}
+
 /** Party lists: the bar, then the seats (Art. 51(5); Law on Elections, Art. 97-1). */
-function lists(c, whole, rule) {
+function lists(c, whole, stated) {
+  const rule = withWhatIf(stated, listSettings(c.contest).what_if);
   if (whole === 0n) { c.step(rule.barCitation, "nobody-took-part"); return { kind: "not-distributed" }; }
   const thresholds = c.contest.kind.custom ? Object.entries(listSettings(c.contest).thresholds) : [];
   const ownBar = list => thresholds.find(([name]) => isCalled(list, name))?.[1];

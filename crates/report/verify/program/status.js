@@ -10,7 +10,7 @@
  * @property {string} id
  * @property {any} kind
  * @property {string | { second: { follows: string } }} [round]
- * @property {{ threshold_in?: string }} [lists]
+ * @property {{ threshold_in?: string, what_if?: object }} [lists]
  * @property {{ id: string }[]} constituencies
  * @property {{ votes_again: boolean, stations: { constituency: string, repeated?: boolean }[] }[]} [annulments]
  * @typedef {object} StatusRecord
@@ -103,5 +103,6 @@ function statusOf(record) {
   if (!isCustom && editionsOf(record).findLast(({ from }) => from <= election.date)?.name !== edition.name) return { name: "other-edition", edition: edition.name };
   if (hasOpenErrors(record) || results.some(({ determinations }) => determinations.some(({ outcome }) => outcome.kind === "unresolved"))) return { name: "open" };
   if (record.provisional) return provisional;
+  if (election.contests.some(({ lists }) => lists?.what_if)) return { name: "what-if" };
   return { name: isCustom && !record.commission ? "unofficial" : "counted" };
 }

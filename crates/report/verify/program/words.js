@@ -20,7 +20,7 @@ const WORDS = {
     },
     // The same labels as in the report (states.ftl).
     status: {
-      counting: "{stations} учаскенің ішінен {counted}", "counting-unknown": "{counted} учаске саналды; қалғандарынан дерек жоқ", "other-edition": "Дауыс беру күнгі заң емес, {edition} редакциясы қолданылды",
+      counting: "{stations} учаскенің ішінен {counted}", "counting-unknown": "{counted} учаске саналды; қалғандарынан дерек жоқ", "what-if": "Шартты есеп, сайлау нәтижесі емес", "other-edition": "Дауыс беру күнгі заң емес, {edition} редакциясы қолданылды",
       open: "Шешілмеді", provisional: "Алдын ала санау", unofficial: "Ресми емес санау", counted: "Түпкілікті санау, қол қойылмаған", byHand: "Түпкілікті санау; қол қағаз хаттамаға қойылады",
     },
     figure: { stations: "учаске саны", recorded: "{n} (record.json файлында)", added: "{n} (results.csv учаскелерінің қосындысы)", written: "{n} (осы жолда)" },
@@ -145,7 +145,7 @@ const WORDS = {
     },
     // The same labels as in the report (states.ftl).
     status: {
-      counting: "{counted} из {stations} {stations|участка|участков|участков}", "counting-unknown": "{counted|Подсчитан|Подсчитано|Подсчитано} {counted} {counted|участок|участка|участков}; по остальным данных нет", "other-edition": "Применена редакция {edition}, а не закон на день голосования",
+      counting: "{counted} из {stations} {stations|участка|участков|участков}", "counting-unknown": "{counted|Подсчитан|Подсчитано|Подсчитано} {counted} {counted|участок|участка|участков}; по остальным данных нет", "what-if": "Условный расчёт, а не результат выборов", "other-edition": "Применена редакция {edition}, а не закон на день голосования",
       open: "Не решено", provisional: "Предварительный подсчёт", unofficial: "Неофициальный подсчёт", counted: "Окончательный подсчёт, не подписан", byHand: "Окончательный подсчёт; подписи ставятся на бумажном протоколе",
     },
     figure: { stations: "число участков", recorded: "{n} (в record.json)", added: "{n} (сумма участков в results.csv)", written: "{n} (в этой строке)" },
@@ -270,7 +270,7 @@ const WORDS = {
     },
     // The same labels as in the report (states.ftl).
     status: {
-      counting: "{counted} of {stations} {stations|station|stations}", "counting-unknown": "{counted} {counted|station|stations} counted; others are missing", "other-edition": "Decided by the law of {edition}, not by the law of the day of voting",
+      counting: "{counted} of {stations} {stations|station|stations}", "counting-unknown": "{counted} {counted|station|stations} counted; others are missing", "what-if": "What-if, not the result of the election", "other-edition": "Decided by the law of {edition}, not by the law of the day of voting",
       open: "Not decided", provisional: "Provisional count", unofficial: "Unofficial count", counted: "Final count, not signed", byHand: "Final count; signatures go on the printed protocol",
     },
     figure: { stations: "number of stations", recorded: "{n} (in record.json)", added: "{n} (the sum of the stations in results.csv)", written: "{n} (in this line)" },

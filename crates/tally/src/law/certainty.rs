@@ -15,7 +15,7 @@ use crate::count::{Account, ContestSums, Count, Figure};
 use crate::election::{ContestKind, Election, Role};
 use crate::expected::{Expected, MissingStation};
 use crate::outcome::{Determination, Outcome, StepKey};
-use crate::rules::CustomRule;
+use crate::rules::{CustomRule, WhatIf};
 use crate::share::Threshold;
 use crate::text::Id;
 
@@ -347,7 +347,7 @@ impl SeatRule {
         constituency: &crate::election::Constituency,
         edition: &Edition,
     ) -> Option<Self> {
-        match &contest.kind {
+        let rule = match &contest.kind {
             ContestKind::MajilisList => Some(Self {
                 seats: edition.list_seats().value,
                 threshold: Some(edition.list_bar().value),
@@ -370,6 +370,13 @@ impl SeatRule {
                 next_list: false,
             }),
             _ => None,
-        }
+        }?;
+        let WhatIf { bar, method, seats } = contest.lists.what_if().unwrap_or_default();
+        Some(Self {
+            seats: seats.map_or(rule.seats, u64::from),
+            threshold: bar.or(rule.threshold),
+            method: method.unwrap_or(rule.method),
+            ..rule
+        })
     }
 }

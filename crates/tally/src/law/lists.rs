@@ -8,14 +8,15 @@ use super::national::NationalTotals;
 use super::replay::{Answer, Replay};
 use super::{Citation, Edition, Error};
 use crate::outcome::{Determination, ListSeats, Outcome, QuestionKind, StepKey, Value};
-use crate::rules::Method;
 use crate::rules::party_list::{
     Divisors, LargestRemainders, SeatTie, apply_threshold, highest_averages, largest_remainders,
 };
 use crate::rules::plurality::plurality;
+use crate::rules::{Method, WhatIf};
 use crate::share::{Ratio, Threshold};
 
 /// The rule for distributing seats among party lists.
+#[derive(Clone)]
 pub(super) struct ListRule {
     /// The seats to distribute.
     pub(super) seats: Provision<u64>,
@@ -65,6 +66,32 @@ impl ListRule {
     /// Distributes the seats. The threshold is a share of `base`, and applies to the lists' national votes if `nation`
     /// is given.
     pub(super) fn distribute(
+        &self,
+        tally: &ConstituencyCount,
+        base: u64,
+        nation: Option<&NationalTotals>,
+        trace: &mut Trace,
+        replay: &mut Replay,
+    ) -> Answer<Outcome> {
+        match tally.contest.lists.what_if() {
+            Some(what_if) => self.with(what_if).admit_and_allocate(tally, base, nation, trace, replay),
+            None => self.admit_and_allocate(tally, base, nation, trace, replay),
+        }
+    }
+
+    /// Returns the rule with the values of `what_if`, for which no provision is cited.
+    fn with(&self, WhatIf { bar, method, seats }: WhatIf) -> Self {
+        let own = self.clone();
+        Self {
+            seats: seats.map_or(own.seats, |seats| Provision::custom(seats.get())),
+            threshold: bar.map(Provision::custom).or(own.threshold),
+            method: method.unwrap_or(own.method),
+            citation: if method.is_some() { Citation::custom() } else { own.citation },
+            ..own
+        }
+    }
+
+    fn admit_and_allocate(
         &self,
         tally: &ConstituencyCount,
         base: u64,

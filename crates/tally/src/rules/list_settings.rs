@@ -1,9 +1,11 @@
 //! The settings of a contest for unnamed lists and for thresholds.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::num::NonZeroU64;
 
 use serde::{Deserialize, Serialize};
 
+use super::Method;
 use crate::election::{BallotOption, Role};
 use crate::share::Threshold;
 use crate::text::Language;
@@ -30,6 +32,28 @@ impl ThresholdIn {
     }
 }
 
+/// Values that replace those of the law or of the contest's rule, to see what the seats would have been.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct WhatIf {
+    /// The common threshold.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub bar: Option<Threshold>,
+    /// The allocation method.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub method: Option<Method>,
+    /// The number of seats in each constituency.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub seats: Option<NonZeroU64>,
+}
+
+impl WhatIf {
+    /// Returns `true` if no value is replaced.
+    pub fn is_empty(&self) -> bool {
+        *self == Self::default()
+    }
+}
+
 /// Settings for unnamed lists, per-list thresholds, and the area in which thresholds are measured.
 ///
 /// A name matches the identifier of an option, or its name in any language. The thresholds apply to
@@ -52,12 +76,19 @@ pub struct ListSettings {
     others: BTreeSet<String>,
     threshold_in: ThresholdIn,
     thresholds: BTreeMap<String, Threshold>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    what_if: Option<WhatIf>,
 }
 
 impl ListSettings {
     /// Creates the default settings, which have no effect.
     pub const fn new() -> Self {
-        Self { others: BTreeSet::new(), threshold_in: ThresholdIn::Constituency, thresholds: BTreeMap::new() }
+        Self {
+            others: BTreeSet::new(),
+            threshold_in: ThresholdIn::Constituency,
+            thresholds: BTreeMap::new(),
+            what_if: None,
+        }
     }
 
     /// Treats the votes under `name` as valid votes for unnamed lists or candidates. They count towards the base but
@@ -76,6 +107,16 @@ impl ListSettings {
     pub fn list_threshold(mut self, name: impl Into<String>, threshold: Threshold) -> Self {
         self.thresholds.insert(name.into(), threshold);
         self
+    }
+
+    /// Replaces values of the rule that allocates the seats, whether that is the law or a custom rule.
+    pub fn with_what_if(self, what_if: WhatIf) -> Self {
+        Self { what_if: (!what_if.is_empty()).then_some(what_if), ..self }
+    }
+
+    /// Returns the values given to [`with_what_if`](Self::with_what_if).
+    pub fn what_if(&self) -> Option<WhatIf> {
+        self.what_if
     }
 
     /// Returns the names given to [`others`](Self::others).

@@ -14,7 +14,7 @@ pub mod supermajority;
 
 use serde::{Deserialize, Serialize};
 
-pub use self::list_settings::{ListSettings, ThresholdIn};
+pub use self::list_settings::{ListSettings, ThresholdIn, WhatIf};
 use crate::share::Threshold;
 
 /// A fully specified voting rule, for contests in any country.

@@ -162,9 +162,9 @@ struct BallotCounter<'a> {
     columns: &'a BallotColumns<'a>,
     plain: Option<&'a PlainRules>,
     within: Vec<usize>,
-    /// The tallies of each contest and station name: one, unless the station serves several constituencies.
-    stations: FxHashMap<(usize, String), Vec<usize>>,
-    /// The columns that locate a row: contest, station, region and constituency.
+    /// The tallies of each contest, station name and group: one, unless the station serves several constituencies.
+    stations: FxHashMap<(usize, String, Option<String>), Vec<usize>>,
+    /// The columns that locate a row: contest, station, region, constituency and group.
     places: Vec<usize>,
     /// The tally index for the location cells of each counted row, and a buffer for those cells.
     known: KeyIds,
@@ -273,7 +273,7 @@ impl BallotCounter<'_> {
                 })
                 .and_then(|located| Ok((read(&located)?, located)))
                 .map_err(|reason| (reason, contest, (!name.is_empty()).then(|| name.clone())))?;
-            let tallies = self.stations.entry((located.contest, name)).or_default();
+            let tallies = self.stations.entry((located.contest, name, located.group().map(str::to_owned))).or_default();
             let existing = tallies.iter().copied().find(|&index| reading.tallies[index].located == located);
             let tally = existing.unwrap_or_else(|| {
                 tallies.push(reading.tallies.len());

@@ -63,8 +63,8 @@ struct OtherColumn {
 /// A cache of the resolved values of the codes seen in counted rows.
 pub(super) struct CodeCache<'t> {
     table: &'t CodedRows,
-    /// The contest, constituency, region and station.
-    places: [CodeMap; 4],
+    /// The group, contest, constituency, region and station.
+    places: [CodeMap; 5],
     choice: CodeMap,
     part: CodeMap,
     votes: CodeMap,
@@ -75,13 +75,13 @@ impl<'t> CodeCache<'t> {
     /// Creates a cache that knows only the `stations` of an earlier source. Returns `None` if rows have several
     /// figures, or versions.
     pub(super) fn new(columns: &TotalsColumns, table: &'t CodedRows, stations: Option<CodeMap>) -> Option<Self> {
-        let ([group], []) = (&columns.groups[..], &columns.sums[..]) else { return None };
-        let PlaceColumns { contest, station, region, constituency, version: None } = &columns.place else {
+        let ([named], []) = (&columns.groups[..], &columns.sums[..]) else { return None };
+        let PlaceColumns { contest, station, region, constituency, version: None, group } = &columns.place else {
             return None;
         };
-        let [_] = group.votes[..] else { return None };
+        let [_] = named.votes[..] else { return None };
         let read =
-            [contest, constituency.as_slice(), region.as_slice(), station, &group.choice, &columns.parts, &group.votes];
+            [contest, constituency.as_slice(), region.as_slice(), station, &named.choice, &columns.parts, &named.votes];
         let others =
             table.columns().iter().enumerate().filter(|(index, _)| !read.iter().any(|own| own.contains(index)));
         let others = others.map(|(index, (cells, codes))| OtherColumn {
@@ -91,13 +91,13 @@ impl<'t> CodeCache<'t> {
             kinds: Vec::new(),
         });
         let [contest, constituency, region, station, choice, part, votes] = read.map(|own| CodeMap::new(own, table));
-        let places = [contest?, constituency?, region?, stations.or(station)?];
+        let places = [CodeMap::new(group.as_slice(), table)?, contest?, constituency?, region?, stations.or(station)?];
         Some(Self { table, places, choice: choice?, part: part?, votes: votes?, others: others.collect() })
     }
 
     /// Caches the resolved values of the counted row with this index.
     pub(super) fn insert(&mut self, index: usize, row: &Row, place: PlaceKey, figure: Figure) {
-        let names = [place.contest, place.constituency, place.region, place.station];
+        let names = [place.group, place.contest, place.constituency, place.region, place.station];
         self.places.iter_mut().zip(names).for_each(|(map, name)| map.set(index, name));
         self.choice.set(index, figure.choice);
         self.part.set(index, figure.part);
@@ -127,9 +127,9 @@ impl<'t> CodeCache<'t> {
 
     #[inline]
     fn place(&self, row: usize) -> Option<PlaceKey> {
-        let [contest, constituency, region, station] = &self.places;
+        let [group, contest, constituency, region, station] = &self.places;
         let (contest, constituency, region) = (contest.get(row)?, constituency.get(row)?, region.get(row)?);
-        Some(PlaceKey { contest, constituency, region, station: station.get(row)?, version: 0 })
+        Some(PlaceKey { contest, constituency, region, station: station.get(row)?, version: 0, group: group.get(row)? })
     }
 
     /// Returns the figure of a row and counts its other cells, if all are cached.

@@ -16,6 +16,7 @@ use toml::Spanned;
 use super::interner::Interner;
 use super::rows::{Context, fixed_contest};
 use super::select::{MatchedColumn, select};
+use crate::count::groups;
 use crate::count::readers::mapping::{add_columns, spellings};
 
 /// The indices of the columns that name a row's contest, station, region, constituency and version.
@@ -26,6 +27,8 @@ pub(crate) struct PlaceColumns {
     pub region: Option<usize>,
     pub constituency: Option<usize>,
     pub version: Option<usize>,
+    /// The column of `--by`. It does not count as read.
+    pub group: Option<usize>,
 }
 
 impl PlaceColumns {
@@ -35,7 +38,7 @@ impl PlaceColumns {
 
     /// Returns the index of the rightmost of these columns.
     pub(super) fn last(&self) -> usize {
-        self.iter().copied().max().unwrap_or(0)
+        self.iter().copied().chain(self.group).max().unwrap_or(0)
     }
 }
 
@@ -116,7 +119,8 @@ pub(super) fn columns(cx: &Context, sheet: &Sheet, texts: &mut Interner) -> Resu
         Some(VersionSource::Fixed(_)) | None => None,
     };
     let station = [resolve_all(&source.station)?, resolve_all(&source.station_else)?].concat();
-    let place = PlaceColumns { contest, station, region, constituency, version };
+    let group = groups::column(source, sheet, file, [region, constituency]);
+    let place = PlaceColumns { contest, station, region, constituency, version, group };
     let parts = resolve_all(&description.parts)?;
     let groups = resolve_groups(cx, sheet)?;
     let rules = |rules: &[Rule]| {

@@ -20,6 +20,7 @@ pub(crate) mod rows;
 pub(crate) mod select;
 mod shape;
 mod shared_table;
+mod splitter;
 mod stations;
 pub(crate) mod total_rows;
 

@@ -15,6 +15,8 @@ pub(crate) struct PlaceKey {
     pub station: u32,
     /// The version of the protocol, or 0 if no column states it.
     pub version: u32,
+    /// The cell in the column of `--by`, or 0.
+    pub group: u32,
 }
 
 /// A number read from a row: the votes of a choice, or a ballot account.

@@ -81,6 +81,7 @@ impl Extract {
             region: id(place.region),
             station: id(place.station),
             version: id(place.version),
+            group: id(place.group),
         };
         std::mem::take(&mut self.found).for_each_figure(|place, row, figure| {
             self.found.push(
@@ -463,7 +464,7 @@ struct RowBuffers<'a> {
 impl TotalsColumns {
     /// Interns a row's contest, constituency, region, version and station; the station is 0 if the row names none.
     pub(crate) fn place(&self, row: &Row, previous: PlaceKey, texts: &mut Interner, name: &mut String) -> PlaceKey {
-        let PlaceColumns { contest, station, region, constituency, version } = &self.place;
+        let PlaceColumns { contest, station, region, constituency, version, group } = &self.place;
         let mut cell = |previous: u32, column: &Option<usize>| {
             let Some(column) = column else { return 0 };
             let cell = row.cell(*column);
@@ -473,6 +474,7 @@ impl TotalsColumns {
             region: cell(previous.region, region),
             constituency: cell(previous.constituency, constituency),
             version: cell(previous.version, version),
+            group: cell(previous.group, group),
             contest: intern_cells(row, contest, previous.contest, texts, name),
             station: intern_cells(row, station, previous.station, texts, name),
         }

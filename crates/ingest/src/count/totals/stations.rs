@@ -12,7 +12,7 @@ use saylau_sources::folder::{Bytes, ReadFile};
 use saylau_sources::reason::Reason;
 use saylau_sources::sheet::{RowPlace, Sheet};
 use saylau_tally::correction::Corrected;
-use saylau_tally::count::{Account, Count, StationCount};
+use saylau_tally::count::{Account, Count};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::outcome::Value;
 use saylau_tally::text::Id;
@@ -21,6 +21,7 @@ use super::gaps::Gaps;
 use super::packed::{Figure, PlaceKey};
 use super::protocol::{ProtocolBuilder, ProtocolLine};
 use super::rows::{Extract, RejectedFigures, Rejection, fixed_contest};
+use super::splitter::Splitter;
 use super::{Interner, total_rows};
 use crate::count::assemble::{SourceFile, SourceGroup, StationEntry, place, set_aside, station_finding};
 use crate::count::corrections::UnreadableCell;
@@ -70,6 +71,7 @@ pub(super) fn build(
         only_totals: !scope.settings.sources.iter().any(|source| has_layout(source) || source.versions.is_some()),
         builder: ProtocolBuilder::new(&readers),
         spare: None,
+        splitter: Splitter::default(),
         figures: Vec::new(),
         location_cache: FxHashMap::default(),
         ids: vec![None; texts.count()],
@@ -325,6 +327,7 @@ struct StationAssembler<'a, 'r> {
     builder: ProtocolBuilder<'a>,
     /// The builder for a station's rows in further files.
     spare: Option<ProtocolBuilder<'a>>,
+    splitter: Splitter<'a>,
     figures: Vec<Figure>,
     /// Cache of resolved locations, keyed by reader index and place without the station.
     location_cache: FxHashMap<(usize, PlaceKey), Located>,
@@ -346,7 +349,7 @@ impl StationAssembler<'_, '_> {
         let mut empty: BTreeMap<(usize, usize), (Origin, u64)> = BTreeMap::new();
         let mut gaps = Gaps::default();
         for runs in stations() {
-            let Some(located) = self.add_station(runs) else { continue };
+            let Some(mut located) = self.add_station(runs) else { continue };
             let Some(&origin) = self.builder.rows.iter().min() else { continue };
             if let Some(reason) = self.builder.rejection_reason(self.scope, &located) {
                 self.builder.rows.sort_unstable();
@@ -377,14 +380,19 @@ impl StationAssembler<'_, '_> {
                     origin.source_file,
                 ));
             }
+            if self.scope.file.group_by.is_some() {
+                located.groups = self.splitter.groups(
+                    self.readers,
+                    runs.iter().map(|run| (run.reader_index as usize, run.run)),
+                    &located,
+                );
+            }
             self.builder.rows.sort_unstable();
             if self.only_totals && !description.is_strict() {
                 for rows in self.builder.rows.chunk_by(|previous, next| previous.source_file == next.source_file) {
                     *self.readings[rows[0].source_file].rows_counted.get_or_insert(0) += rows.len() as u64;
                 }
-                let Located { station, region, constituency, .. } = located;
-                let count = StationCount { station, region, constituency, count: Count::of_station(votes, accounts) };
-                entries.push(StationEntry::from_protocol(origin, count));
+                entries.push(StationEntry::from_protocol(origin, located, Count::of_station(votes, accounts)));
             } else {
                 let extra_rows = self.builder.rows[1..].to_vec();
                 let version =
@@ -518,7 +526,7 @@ impl StationAssembler<'_, '_> {
     /// Resolves a station's contest, constituency and region. Without a register these do not depend on the station's
     /// name, so they are cached.
     fn locate(&mut self, reader_index: usize, place: PlaceKey) -> Result<Located, Reason> {
-        let (reader, key) = (&self.readers[reader_index], (reader_index, PlaceKey { station: 0, ..place }));
+        let (reader, key) = (&self.readers[reader_index], (reader_index, PlaceKey { station: 0, group: 0, ..place }));
         if self.scope.register.is_some() {
             return reader.locate(place);
         }
@@ -531,6 +539,7 @@ impl StationAssembler<'_, '_> {
                 station,
                 region: cached.region.clone(),
                 constituency: cached.constituency.clone(),
+                groups: None,
                 ..*cached
             });
         }

@@ -108,7 +108,7 @@ pub(super) fn mismatches<'t>(
             return;
         }
         constituencies.insert(place.constituency);
-        if !(is_nested && figure.repeats) || repeated.insert((place, figure.choice)) {
+        if !(is_nested && figure.repeats) || repeated.insert((PlaceKey { group: 0, ..place }, figure.choice)) {
             rows.entry((place.contest, figure.choice)).or_default().push(entry(place, row, figure));
         }
     });

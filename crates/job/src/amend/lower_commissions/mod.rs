@@ -134,7 +134,7 @@ fn title(model: &Election, signed: &[&PartResult], id: &str) -> Text {
 
 /// Returns the edition of the law chosen by the request, or else the one chosen by the parts.
 fn edition(signed: &[&PartResult], request: &Request) -> Result<Option<&'static Edition>, ImportError> {
-    if request.edition.is_some() || !signed.iter().any(|result| result.record.is_what_if()) {
+    if request.edition.is_some() || !signed.iter().any(|result| result.record.is_under_other_edition()) {
         return Ok(request.edition);
     }
     // An earlier release may have had another name for the edition in force.

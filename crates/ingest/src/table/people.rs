@@ -1,10 +1,10 @@
 //! Finds the columns of a file of ballots that say who voted, whether or not they are read.
 
-use super::Role;
+use super::Table;
+use super::filter::RowFilter;
 use crate::dictionary::cells::{days, is_address};
+use crate::dictionary::role::Role;
 use crate::dictionary::words;
-use crate::table::Table;
-use crate::table::filter::RowFilter;
 
 /// The fewest digits of a phone number or a personal identification number.
 const MIN_PERSONAL_DIGITS: usize = 9;
@@ -31,7 +31,7 @@ fn has_identity_header(table: &Table, column: usize) -> bool {
 }
 
 /// Returns `true` if the cells of a column may name the people who cast the ballots.
-fn identifies_people(table: &Table, column: usize) -> bool {
+pub(super) fn identifies_people(table: &Table, column: usize) -> bool {
     let role = table.roles[column];
     if role == Some(Role::Voter) {
         return true;

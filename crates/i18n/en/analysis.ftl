@@ -1,0 +1,40 @@
+# Sums by a column, what-ifs, comparisons and unusual stations.
+
+what-if-values = What-if, calculated with other rules: { $values }.
+what-if-threshold = a threshold of { $bar }
+noun-what-if = a what-if
+reason-what-if-keeps-result = a what-if never replaces a result
+result-is-what-if = it is a what-if; give the result of the election itself
+what-if-needs-lists = --threshold, --method and --seats replace the rule for party lists, but this election allocates no seats to lists; remove these options
+what-if-seats-stated = --seats cannot replace the seats of a maslikhat or of single constituencies, which are facts of the election; change them in election.toml if they are wrong
+what-if-with-changes = a what-if leaves the election folder unchanged; add the other files and options first, then certify the folder with only --threshold, --method or --seats
+group-has-votes = cannot add up by { $column }, because it is read as votes
+hint-group-is-label = if it only describes the rows, add --column none={ $position }
+group-identifies-people = cannot add up by { $column }, because it identifies people or their ballots
+hint-wider-group = choose a column that many voters share, such as a place
+group-not-found = the files have no column or place `{ $by }` to add up by; `saylau inspect` lists the columns with their positions
+group-station-changed = station { $station } has rows of several groups, and its corrected votes cannot be divided among them; add up by a place instead
+group-empty = (empty)
+groups-shortened = Only the { $columns } names with the most votes are shown; --format csv has all.
+groups-merged = Groups joined by + are merged, so that no vote is revealed.
+by-needs-sums = --by cannot be used with --format outcome or rctab; use table, csv or json
+compare-before = Before
+compare-after = After
+compare-swing = Swing
+compare-note = Shares are of the valid votes, and the swing is in percentage points. A dash: nobody of that name stood.
+compare-no-common-contest = the two results have no contest in common; compare elections to the same office
+compare-lacks-places = --by { $by } needs that place in both results; certify files that have such a column, or omit --by
+previous-not-final = it is provisional, a what-if or only a part; give the final result of the earlier election
+section-unusual = Unusual stations
+unusual-note = A reason to look, not proof of a fault. It decides nothing.
+unusual-none = No station lies far from the others of its region. Stations compared: { $stations }.
+unusual-found = Stations that lie far from the others of their region: { $found } of { $stations }.
+unusual-farthest = Stations that lie far from the others of their region: { $found } of { $stations }. The farthest { $listed } are listed.
+unusual-list = Stations, with the regional median below each share
+unusual-share = Share of { $option }
+unusual-leader = Leader’s share
+unusual-distance = Distance
+unusual-equal = { $option } have equal votes in each of { $stations } stations.
+unusual-constant = { $option } has the same number of votes in each of { $stations } stations: { $votes }.
+unusual-method = The distance says how far a station’s turnout and the leader’s share together lie from the medians of its region, in multiples of the typical deviation. Stations above 3.5 are listed, and red in the plot. Barracks, hospitals and small villages often differ for honest reasons. Merged stations are left out.
+group-files-changed = the files have changed since they were counted; count them again

@@ -1,0 +1,98 @@
+//! A finished count, and its tables as Python objects.
+
+use std::collections::BTreeMap;
+
+use pyo3::IntoPyObjectExt;
+use pyo3::prelude::*;
+use pyo3::types::{PyDict, PyString};
+use saylau::{Cell, ElectionResult, Finding, Table, Tally};
+
+use crate::error;
+use crate::job::Lang;
+
+type Rows<'py> = Vec<Bound<'py, PyDict>>;
+
+pub(crate) enum Counted {
+    Tally(Box<Tally>),
+    Result(Box<ElectionResult>),
+}
+
+#[pyclass(frozen, module = "saylau._native")]
+pub(crate) struct Count {
+    counted: Counted,
+    lang: Lang,
+}
+
+impl Count {
+    pub(crate) fn new(counted: Counted, lang: Lang) -> Self {
+        Self { counted, lang }
+    }
+}
+
+#[pymethods]
+impl Count {
+    fn headline(&self) -> Option<String> {
+        match &self.counted {
+            Counted::Tally(tally) => tally.headline(self.lang.0),
+            Counted::Result(result) => Some(result.headline(self.lang.0)),
+        }
+    }
+
+    fn outcome<'py>(&self, py: Python<'py>) -> PyResult<Option<Rows<'py>>> {
+        let table = match &self.counted {
+            Counted::Tally(tally) => tally.outcome_table(),
+            Counted::Result(result) => Some(result.outcome_table()),
+        };
+        table.map(|table| rows(py, &table)).transpose()
+    }
+
+    fn sums<'py>(&self, py: Python<'py>, column: Option<&str>) -> PyResult<Rows<'py>> {
+        let table = py.detach(|| match (&self.counted, column) {
+            (Counted::Tally(tally), None) => tally.totals(),
+            (Counted::Tally(tally), Some(column)) => tally.by(column),
+            (Counted::Result(result), None) => result.totals(),
+            (Counted::Result(result), Some(column)) => result.by(column),
+        });
+        rows(py, &table.map_err(|error| error::raise(&error, self.lang))?)
+    }
+
+    fn warnings(&self) -> Vec<String> {
+        let findings = match &self.counted {
+            Counted::Tally(tally) => tally.findings(),
+            Counted::Result(result) => result.findings(),
+        };
+        let text = |finding: Finding| {
+            finding.place().map_or_default(|(file, line)| format!("{file}:{line}: ")) + &finding.text(self.lang.0)
+        };
+        findings.into_iter().filter(Finding::is_warning).map(text).collect()
+    }
+
+    fn files(&self, py: Python) -> BTreeMap<String, Vec<u8>> {
+        let Counted::Result(result) = &self.counted else { return BTreeMap::new() };
+        py.detach(|| result.files().iter().map(|(name, bytes)| (name.to_owned(), bytes.to_vec())).collect())
+    }
+}
+
+/// Converts a table. The numbers of a column are all `int` or all `float`, as a data frame needs them.
+fn rows<'py>(py: Python<'py>, table: &Table) -> PyResult<Rows<'py>> {
+    let has_decimals = |column: usize| {
+        table.rows().iter().any(|row| matches!(row[column], Cell::Number(number) if number.scale() > 0))
+    };
+    let columns =
+        table.columns().iter().enumerate().map(|(index, name)| (PyString::new(py, name), has_decimals(index)));
+    let columns: Vec<_> = columns.collect();
+    let row = |cells: &Vec<Cell>| {
+        let row = PyDict::new(py);
+        for ((name, has_decimals), cell) in columns.iter().zip(cells) {
+            let value = match cell {
+                Cell::Empty => py.None(),
+                Cell::Text(text) => text.into_py_any(py)?,
+                Cell::Number(number) if *has_decimals => f64::try_from(*number).ok().into_py_any(py)?,
+                Cell::Number(number) => number.mantissa().into_py_any(py)?,
+            };
+            row.set_item(name, value)?;
+        }
+        Ok(row)
+    };
+    table.rows().iter().map(row).collect()
+}
