@@ -9,12 +9,14 @@ mod cli;
 mod closed_pipe;
 mod commission;
 mod commission_keys;
+mod compare;
 mod contradictions;
 mod corrections;
 mod deputies;
 mod export;
 mod folders;
 mod generated;
+mod groups;
 mod late_files;
 mod late_options;
 mod late_order;
@@ -51,7 +53,9 @@ mod totals;
 mod trust;
 mod undated;
 mod unread;
+mod unusual;
 mod ways_in;
+mod what_if;
 mod whole_election;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -144,6 +148,24 @@ impl Workdir {
 
     fn read(&self, name: &str) -> String {
         fs::read_to_string(self.path().join(name)).unwrap()
+    }
+
+    /// Asserts that a command prints CSV, and returns the named `columns` of each row, joined by commas.
+    fn csv_rows(&self, line: &str, columns: &[&str]) -> Vec<String> {
+        let printed = self.stdout(&format!("{line} --format csv"));
+        let rows = csv::Reader::from_reader(printed.as_bytes()).into_deserialize::<BTreeMap<String, String>>();
+        let cells = |row: BTreeMap<String, String>| {
+            columns.iter().map(|name| row[*name].as_str()).collect::<Vec<_>>().join(",")
+        };
+        rows.map(|row| cells(row.unwrap())).collect()
+    }
+
+    /// Asserts that a command exits with `code`, and returns its stdout followed by its stderr.
+    #[track_caller]
+    fn failure(&self, line: &str, code: i32) -> String {
+        let run = self.run(line, &[]);
+        assert_eq!(run.code, Some(code), "{line}\n{}{}", run.stdout, run.stderr);
+        run.stdout + &run.stderr
     }
 
     /// Asserts that `certify` exits with `code` and writes no result. Returns its output.

@@ -215,6 +215,12 @@ fn full_vote_toml() {
     run_examples("docs/reference/vote-toml.md");
 }
 
+/// The tests of the Python package run the guide's other blocks.
+#[test]
+fn analyse_a_result() {
+    run_examples("docs/guides/analysis.md");
+}
+
 #[test]
 fn audit_stations() {
     run_examples("docs/guides/audit.md");

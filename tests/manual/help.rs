@@ -13,7 +13,7 @@ pub(super) fn commands() -> Vec<String> {
     let listed = help.lines().skip_while(|line| *line != "Files:").take_while(|line| !line.is_empty());
     let names: Vec<String> =
         listed.filter_map(|line| Some(line.strip_prefix("  ")?.split(' ').next()?.to_owned())).collect();
-    assert_eq!(names.len(), 24, "{help}");
+    assert_eq!(names.len(), 25, "{help}");
     names
 }
 

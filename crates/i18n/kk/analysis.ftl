@@ -1,5 +1,5 @@
 what-if-values = Басқа ережелер бойынша шартты есеп: { $values }.
-what-if-threshold = шек { $bar }
+what-if-threshold = кедергі { $bar }
 noun-what-if = шартты есеп
 reason-what-if-keeps-result = шартты есеп нәтижені ауыстырмайды
 result-is-what-if = бұл шартты есеп; сайлаудың өз нәтижесін көрсетіңіз

@@ -174,7 +174,7 @@ impl Refusal<'_> {
                     determination.steps.last().is_some_and(|step| !wording::unregistered(step, &names).is_empty());
                 if self.certification.open_findings().any(concerns) {
                     let _ = writeln!(text, "{}", tr!(words, "refusal-findings-first"));
-                } else if self.is_drafted && has_cli_option(question) {
+                } else if (self.is_drafted || self.certification.election.is_what_if()) && has_cli_option(question) {
                     // The answer is suggested by `next`, or by the library's open question.
                 } else if lacks_order && question.kind == QuestionKind::Seat {
                     let _ = writeln!(text, "{}", tr!(words, "refusal-registered"));

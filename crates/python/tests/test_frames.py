@@ -1,0 +1,67 @@
+"""A frame is counted as the table that it shows."""
+
+import pandas
+import polars
+import pytest
+
+import saylau
+
+FRAMES = pytest.mark.parametrize("frame", [pandas.DataFrame, polars.DataFrame, polars.LazyFrame])
+
+
+def votes(count):
+    return {row["name"]: row["votes"] for row in count.totals}
+
+
+@FRAMES
+def test_frame_gives_the_record_of_its_csv(frame):
+    columns = {"station": [1, 2], "Әбенов": [30, 12], 'Elm, "Jr."': [20, 25], "invalid": [1, 0]}
+    text = 'station,Әбенов,"Elm, ""Jr.""",invalid\n1,30,20,1\n2,12,25,0\n'
+    records = [
+        saylau.certify(data, kind="president", date="1999-01-10").files["record.json"]
+        for data in [frame(columns), text.encode()]
+    ]
+    assert records[0] == records[1]
+
+
+@FRAMES
+def test_missing_choice_is_a_blank_ballot(frame):
+    for columns in [{}, {"ballot": [1, 2, 3, 4, 5]}]:
+        count = saylau.tally(frame({**columns, "choice": ["Ash", None, "Elm", "Ash", None]}))
+        assert votes(count) == {"Ash": 2, "Elm": 1}
+        assert count.totals[0]["ballots"] == 5
+
+
+@FRAMES
+def test_ranks_with_gaps_stay_whole_numbers(frame):
+    ranks = {"Ash": [1, 1, None, 2, None], "Elm": [2, None, 1, 1, 2], "Oak": [None, 2, 2, None, 1]}
+    count = saylau.tally(frame({"ballot": [1, 2, 3, 4, 5], **ranks}), rule="instant-runoff")
+    assert count.headline.startswith("Elm is elected")
+
+
+@FRAMES
+def test_options_take_frames_and_lists(frame):
+    totals = frame({"station": [1, 2], "Ash": [30, 12], "Elm, Jr.": [20, 25], "invalid": [1, 2]})
+    register = frame({"station": [1, 2], "voters": [100, 80]})
+    count = saylau.tally(totals, voters=register, candidates=["Ash", "Elm, Jr.", "Oak"], kind="president", law=1998)
+    assert votes(count) == {"Ash": 42, "Elm, Jr.": 45, "Oak": 0}
+    assert count.totals[0]["turnout"] == 50.0
+
+
+def test_index_counts_only_if_it_has_data():
+    ballots = pandas.DataFrame({"station": [1, 1, 2, 2, 2], "choice": ["Ash", "Elm", "Ash", "Ash", "Elm"]})
+    assert votes(saylau.tally(ballots[ballots.index != 1])) == {"Ash": 3, "Elm": 1}
+    assert votes(saylau.tally(pandas.crosstab(ballots.station, ballots.choice))) == {"Ash": 3, "Elm": 2}
+    assert votes(saylau.tally(ballots.groupby("choice").size().rename("votes"))) == {"Ash": 3, "Elm": 2}
+
+
+def test_several_frames_are_added_up():
+    parts = [polars.DataFrame({"station": [at], "Ash": [30 * at], "Elm": [20 + at]}) for at in [1, 2]]
+    assert votes(saylau.tally(*parts)) == votes(saylau.tally(parts)) == {"Ash": 90, "Elm": 43}
+
+
+def test_long_table_with_late_values_fits_a_frame():
+    """Polars takes the type of a column from its first 100 rows."""
+    rows = "".join(f"{at},{'' if at < 90 else 100},{30 + at % 7},{20 + at % 5},1\n" for at in range(1, 100))
+    count = saylau.tally(f"station,registered,Ash,Elm,invalid\n{rows}".encode(), confirm="figure-missing")
+    assert polars.DataFrame(count.by("station"))["voters"].sum() == 2000
