@@ -70,6 +70,13 @@ fn options_replace_law_and_leave_folder_unchanged() {
 }
 
 #[test]
+fn json_of_tally_says_what_if() {
+    let dir = certified(LISTS, MAJILIS);
+    assert!(dir.stdout("tally law-election --json --threshold 5").contains(r#""what_if":true"#));
+    assert!(!dir.stdout("tally law-election --json").contains("what_if"));
+}
+
+#[test]
 fn what_if_of_files_stores_lawful_election() {
     let dir = certified(LISTS, &format!("{MAJILIS} --threshold 5"));
     assert_eq!(dir.seats("law"), [6, 3, 1]);
@@ -179,7 +186,8 @@ fn signed_what_if_is_not_certified() {
     dir.stdout("certify law-election --threshold 5 --out five");
     let check = |result: &str| {
         dir.stdout(&format!("sign {result} --key aigul"));
-        dir.run(&format!("verify {result} --require-certified --inputs law-election --commission members.csv"), &[]).code
+        dir.run(&format!("verify {result} --require-certified --inputs law-election --commission members.csv"), &[])
+            .code
     };
     assert_eq!([check("law"), check("five")], [Some(0), Some(1)]);
 }

@@ -73,19 +73,21 @@ impl Count {
     }
 }
 
-/// Converts a table. The numbers of a column are all `int` or all `float`, as a data frame needs them.
+/// Converts a table. As a data frame needs it, the numbers of a column are all `int` or all `float`, and a gap among
+/// texts is an empty one.
 fn rows<'py>(py: Python<'py>, table: &Table) -> PyResult<Rows<'py>> {
-    let has_decimals = |column: usize| {
-        table.rows().iter().any(|row| matches!(row[column], Cell::Number(number) if number.scale() > 0))
+    let column = |(index, name): (usize, &String)| {
+        let cells = || table.rows().iter().map(|row| &row[index]);
+        let has_text = cells().any(|cell| matches!(cell, Cell::Text(_)));
+        let has_decimals = cells().any(|cell| matches!(cell, Cell::Number(number) if number.scale() > 0));
+        (PyString::new(py, name), has_text, has_decimals)
     };
-    let columns =
-        table.columns().iter().enumerate().map(|(index, name)| (PyString::new(py, name), has_decimals(index)));
-    let columns: Vec<_> = columns.collect();
+    let columns: Vec<_> = table.columns().iter().enumerate().map(column).collect();
     let row = |cells: &Vec<Cell>| {
         let row = PyDict::new(py);
-        for ((name, has_decimals), cell) in columns.iter().zip(cells) {
+        for ((name, has_text, has_decimals), cell) in columns.iter().zip(cells) {
             let value = match cell {
-                Cell::Empty => py.None(),
+                Cell::Empty => has_text.then_some("").into_py_any(py)?,
                 Cell::Text(text) => text.into_py_any(py)?,
                 Cell::Number(number) if *has_decimals => f64::try_from(*number).ok().into_py_any(py)?,
                 Cell::Number(number) => number.mantissa().into_py_any(py)?,

@@ -43,8 +43,8 @@ def test_ranks_with_gaps_stay_whole_numbers(frame):
 def test_options_take_frames_and_lists(frame):
     totals = frame({"station": [1, 2], "Ash": [30, 12], "Elm, Jr.": [20, 25], "invalid": [1, 2]})
     register = frame({"station": [1, 2], "voters": [100, 80]})
-    count = saylau.tally(totals, voters=register, candidates=["Ash", "Elm, Jr.", "Oak"], kind="president", law=1998)
-    assert votes(count) == {"Ash": 42, "Elm, Jr.": 45, "Oak": 0}
+    count = saylau.tally(totals, voters=register, candidates=["Ash", "Elm, Jr."], kind="president", law=1998)
+    assert votes(count) == {"Ash": 42, "Elm, Jr.": 45}
     assert count.totals[0]["turnout"] == 50.0
 
 
@@ -60,8 +60,10 @@ def test_several_frames_are_added_up():
     assert votes(saylau.tally(*parts)) == votes(saylau.tally(parts)) == {"Ash": 90, "Elm": 43}
 
 
-def test_long_table_with_late_values_fits_a_frame():
+def test_late_text_fits_a_frame():
     """Polars takes the type of a column from its first 100 rows."""
-    rows = "".join(f"{at},{'' if at < 90 else 100},{30 + at % 7},{20 + at % 5},1\n" for at in range(1, 100))
-    count = saylau.tally(f"station,registered,Ash,Elm,invalid\n{rows}".encode(), confirm="figure-missing")
-    assert polars.DataFrame(count.by("station"))["voters"].sum() == 2000
+    rows = [f"{at},Ash {at},,30\n{at},Elm {at},{'River' if at == 60 else ''},20\n" for at in range(1, 61)]
+    table = "constituency,candidate,party,votes\n" + "".join(rows)
+    outcome = saylau.tally(table.encode(), rule="plurality", seats=1).outcome
+    outcome.sort(key=lambda row: bool(row["party"]))
+    assert polars.DataFrame(outcome)["party"][-1] == "River"

@@ -20,7 +20,7 @@ Examples:
   saylau certify majilis-2004 --out result
   saylau certify majilis-2004 --out five --threshold 5
   saylau compare result five
-  saylau compare result five --by region --format csv
+  saylau compare result five --format csv
 
 The results may be of different elections, or a result and its what-if. Candidates and lists are matched by name, and shares are of the valid votes. \
 To find the stations that differ between two results of one election, use `saylau diff`.";

@@ -478,6 +478,9 @@ fn write_json(
     if let Some(record) = record {
         fields["results"] = serde_json::to_value(&record.results).map_err(io::Error::from)?;
         fields["provisional"] = record.provisional.into();
+        if record.is_what_if() {
+            fields["what_if"] = true.into();
+        }
     }
     let mut out = BufWriter::with_capacity(1 << 16, out);
     write!(out, "{{\"contests\":")?;

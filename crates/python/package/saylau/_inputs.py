@@ -110,7 +110,7 @@ def _to_bytes(data: Any) -> bytes:
         # The index has names after `groupby` or `pivot`. One of unnamed integers only numbers the rows.
         has_names = any(name is not None for name in data.index.names) or data.index.dtype.kind not in "iu"
         # A column of whole numbers with a gap has become one of floats.
-        frame = data.convert_dtypes(convert_string=False)
+        frame = data.convert_dtypes()
         frame.to_csv(buffer, index=has_names, lineterminator="\n")
     elif hasattr(data, "lazy"):
         frame = data.lazy().collect()

@@ -92,7 +92,7 @@ class Verification:
 
 def _table(rows: list[Row]) -> str:
     shown = rows[:_SHOWN]
-    columns = [name for name in next(iter(shown), {}) if any(row[name] is not None for row in shown)]
+    columns = [name for name in next(iter(shown), {}) if any(_cell(row[name]) for row in shown)]
     head = "".join(f"<th>{escape(name)}</th>" for name in columns)
     body = "".join("<tr>" + "".join(f"<td>{_cell(row[name])}</td>" for name in columns) + "</tr>" for row in shown)
     return f"<table><thead><tr>{head}</tr></thead><tbody>{body}</tbody></table>{_more(len(rows))}"
