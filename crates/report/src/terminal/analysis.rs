@@ -34,9 +34,13 @@ fn lines(mut rows: Vec<Vec<String>>) -> Vec<String> {
 }
 
 fn join(paragraphs: impl Iterator<Item = Vec<String>>) -> String {
-    let text =
-        |lines: Vec<String>| lines.iter().map(|line| format!("{}\n", visible(line))).collect::<Vec<_>>().concat();
+    let text = |lines: Vec<String>| lines.iter().flat_map(|line| [visible(line), "\n".into()]).collect::<String>();
     paragraphs.filter(|lines| !lines.is_empty()).map(text).collect::<Vec<_>>().join("\n")
+}
+
+/// Returns votes followed by their share, which is aligned to the right.
+fn with_share(votes: &str, share: &str) -> String {
+    [votes, &"        "[share.chars().count().min(7)..], share].concat()
 }
 
 impl Breakdown<'_> {
@@ -74,13 +78,11 @@ impl Breakdown<'_> {
         let row = |GroupSums { name, count, options }: &GroupSums| {
             let figures = [count.account(Account::OnList), ballots_cast(slate.contest, count)];
             let figures = figures.map(|figure| figure.map_or_default(|figure| words.votes(figure)));
+            let base = base.of(count).filter(|base| *base > 0);
             let votes = |option: &usize| {
                 let votes = count.votes[*option];
-                let share = base
-                    .of(count)
-                    .filter(|base| *base > 0)
-                    .map_or_default(|base| numbers::percent(votes, base, self.language));
-                if options.contains(option) { format!("{} {share:>7}", words.votes(votes)) } else { String::new() }
+                let share = base.map_or_default(|base| numbers::percent(votes, base, self.language));
+                if options.contains(option) { with_share(&words.votes(votes), &share) } else { String::new() }
             };
             let name = if name.is_empty() { tr!(words, "group-empty") } else { name.clone() };
             let turnout = turnout(slate.contest, count, words).unwrap_or_default();
@@ -127,7 +129,7 @@ fn cells(row: &Row, words: &[Words; 2]) -> Vec<String> {
     let language = words[0].language();
     let [before, after] = [0, 1].map(|side| match row.sides[side] {
         Some(own) if own.cast > 0 => {
-            format!("{} {:>7}", words[side].votes(own.votes), numbers::percent(own.votes, own.cast, language))
+            with_share(&words[side].votes(own.votes), &numbers::percent(own.votes, own.cast, language))
         }
         _ => "–".to_owned(),
     });

@@ -18,16 +18,18 @@ pub(super) fn lines(rows: &[Vec<String>], columns: &[Align]) -> Vec<String> {
         rows.iter().filter_map(|row| row.get(column)).map(|cell| cell.width().min(MAX_WIDTH)).max().unwrap_or(0)
     };
     let widths: Vec<usize> = (0..columns.len()).map(widest).collect();
+    let spaces = " ".repeat(MAX_WIDTH);
     let line = |row: &Vec<String>| {
-        let cells = row.iter().zip(&widths).zip(columns).filter(|((_, width), _)| **width > 0);
-        let cells = cells.map(|((cell, width), align)| {
-            let padding = " ".repeat(width.saturating_sub(cell.width()));
-            match align {
-                Align::Left => format!("{cell}{padding}"),
-                Align::Right => format!("{padding}{cell}"),
-            }
-        });
-        cells.collect::<Vec<_>>().join("  ").trim_end().to_owned()
+        let mut line = String::with_capacity(widths.iter().map(|width| width + 2).sum());
+        for ((cell, width), align) in row.iter().zip(&widths).zip(columns).filter(|((_, width), _)| **width > 0) {
+            let padding = &spaces[..width.saturating_sub(cell.width())];
+            line.extend(match align {
+                Align::Left => [cell, padding, "  "],
+                Align::Right => [padding, cell, "  "],
+            });
+        }
+        line.truncate(line.trim_end().len());
+        line
     };
     rows.iter().map(line).collect()
 }
