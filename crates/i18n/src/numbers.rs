@@ -11,7 +11,11 @@ const NO_BREAK_SPACE: char = '\u{a0}';
 
 /// Formats an integer with thousands separators: `4,757,773`.
 pub fn whole(number: impl Into<u128>, language: Language) -> String {
-    let digits = number.into().to_string();
+    let number = number.into();
+    if let Ok(small @ ..1000) = u16::try_from(number) {
+        return small.to_string();
+    }
+    let digits = number.to_string();
     let separator = if language == Language::English { ',' } else { NARROW_SPACE };
     let mut text = String::new();
     for (index, digit) in digits.chars().enumerate() {
@@ -178,7 +182,7 @@ pub fn plural(number: u64, language: Language) -> &'static str {
 
 fn with_percent_sign(number: &str, language: Language) -> String {
     match language {
-        Language::English => format!("{number}%"),
+        Language::English => [number, "%"].concat(),
         Language::Kazakh | Language::Russian => format!("{}{NO_BREAK_SPACE}%", number.replace('.', ",")),
     }
 }

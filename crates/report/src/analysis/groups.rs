@@ -1,5 +1,6 @@
 //! Adds up the stations of one ballot paper by their groups, and merges the groups that would reveal a vote.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -38,7 +39,7 @@ impl<'a> Station<'a> {
     }
 }
 
-/// Adds up `stations` by group, in natural order. Names that differ only in their capitals are one group.
+/// Adds up `stations` by group. Names that differ only in their capitals are one group.
 ///
 /// # Errors
 ///
@@ -65,7 +66,6 @@ pub(super) fn add_up(stations: &[Station]) -> Result<Vec<GroupCount>, Message> {
             add(station.group().unwrap_or_default(), &station.row.count, station.weighted)?;
         }
     }
-    sums.sort_by(|left, right| natural(&left.name, &right.name));
     Ok(sums)
 }
 
@@ -75,7 +75,7 @@ pub(super) fn key(name: &str) -> String {
 
 /// Returns the count of each part, with the accounts that add up to those of the `whole`. Returns `None` if the votes do
 /// not.
-fn divide(whole: &Count, parts: &[GroupCount]) -> Option<Vec<Count>> {
+fn divide<'a>(whole: &Count, parts: &'a [GroupCount]) -> Option<Vec<Cow<'a, Count>>> {
     let sum = |figure: &dyn Fn(&Count) -> u64| parts.iter().map(|part| u128::from(figure(&part.count))).sum::<u128>();
     let votes = |count: &Count, option: usize| count.votes.get(option).copied().unwrap_or(0);
     let options = 0..whole.votes.len();
@@ -86,9 +86,12 @@ fn divide(whole: &Count, parts: &[GroupCount]) -> Option<Vec<Count>> {
         sum(&|count| count.account(**account).unwrap_or(0)) == u128::from(figure.sum)
     };
     let accounts: Vec<_> = whole.accounts.iter().filter(adds_up).map(|(account, _)| *account).collect();
-    let count = |GroupCount { count, .. }: &GroupCount| {
+    let count = |GroupCount { count, .. }: &'a GroupCount| {
+        if count.votes.len() == options.len() && count.accounts.iter().map(|(account, _)| account).eq(&accounts) {
+            return Cow::Borrowed(count);
+        }
         let accounts = accounts.iter().map(|account| (*account, count.account(*account).unwrap_or(0)));
-        Count::of_station(options.clone().map(|option| votes(count, option)).collect(), accounts)
+        Cow::Owned(Count::of_station(options.clone().map(|option| votes(count, option)).collect(), accounts))
     };
     Some(parts.iter().map(count).collect())
 }
@@ -96,12 +99,13 @@ fn divide(whole: &Count, parts: &[GroupCount]) -> Option<Vec<Count>> {
 /// Merges the `groups` of a constituency as small stations are merged. Groups whose `stations` share one of the `merged`
 /// rows stay together too, because their sums would undo that row.
 pub(super) fn merge_small(
-    groups: Vec<GroupCount>,
+    mut groups: Vec<GroupCount>,
     (contest, stations): (&Contest, &[Station]),
     merged: &[&MergedRow],
     min_ballots: u64,
 ) -> Result<Vec<GroupCount>, Overflow> {
     let Some(constituency) = stations.first().map(|station| &station.row.constituency) else { return Ok(groups) };
+    groups.sort_by(|left, right| natural(&left.name, &right.name));
     // A name may be empty, so each group goes by its position, written to sort in order.
     let ids: Vec<Id> = (0..groups.len()).filter_map(|index| Id::new(format!("{index:020}")).ok()).collect();
     let mut policy = Policy { together: linked(&groups, &ids, stations, merged), ..Policy::default() };
