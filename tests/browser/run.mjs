@@ -171,7 +171,7 @@ const GROUPS = {
       await page.go(address(out, `#${language}`));
       same(await page.value(`${VISIBLE}.map(a => a.lang)`), [language], "the language without scripts");
       const parts = [".chamber circle", ".race", ".race[hidden]", ".regions tbody tr", ".tiles li"];
-      same(await page.value(`${JSON.stringify(parts)}.map(part => ${NOW}.querySelectorAll(part).length)`), [77, 89, 0, 16, 48], "seats, races, regions and tiles without scripts");
+      same(await page.value(`${JSON.stringify(parts)}.map(part => ${NOW}.querySelectorAll(part).length)`), [77, 89, 0, 16, 80], "seats, races, regions and tiles without scripts");
       same(await page.value(`${NOW}.querySelectorAll('button').length`), 0, "nothing that needs a script without scripts");
     }
     await picture(page, "without-scripts");
