@@ -170,10 +170,9 @@ impl Workdir {
 
     /// Asserts that `certify` exits with `code` and writes no result. Returns its output.
     fn certify_error(&self, line: &str, code: i32) -> String {
-        let run = self.run(&format!("certify {line} --out out"), &[]);
-        assert_eq!(run.code, Some(code), "{line}\n{}{}", run.stdout, run.stderr);
+        let printed = self.failure(&format!("certify {line} --out out"), code);
         assert!(!self.path().join("out").exists());
-        run.stdout + &run.stderr
+        printed
     }
 }
 

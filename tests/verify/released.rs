@@ -437,7 +437,9 @@ fn migrated_record_equals_a_new_count() {
         let result = copy.path().join("32fabe17").join(name);
         let old = saylau_record::record::read_record_at(&result).unwrap();
         let folder = saylau_sources::input::InputPath::on_disk(&inputs(&result));
-        let decided = saylau_job::Decided::from_folder(&folder, None, &saylau_job::load_options()).unwrap();
+        let files = saylau_ingest::Files::new(saylau_ingest::Digests::Compute);
+        let loaded = saylau_ingest::load_folder(&folder, &files, &saylau_job::load_options()).unwrap();
+        let decided = saylau_job::Decided::from_loaded(&folder, loaded, None).unwrap();
         let documents = saylau_report::Documents::of(&decided.certification(false).unwrap()).unwrap();
         let new = documents.record();
         assert_eq!((&old.election, &old.lists, &old.deputies), (&new.election, &new.lists, &new.deputies), "{name}");

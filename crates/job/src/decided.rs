@@ -5,11 +5,10 @@ use std::path::Path;
 
 use saylau_i18n::message::{Message, msg};
 use saylau_i18n::render_law_error;
-use saylau_ingest::{Loaded, Options, load_folder};
+use saylau_ingest::Loaded;
 use saylau_record::certification::Certification;
 use saylau_record::completion::Completed;
 use saylau_record::previous::Previous;
-use saylau_sources::input::InputPath;
 use saylau_tally::count::ContestCount;
 use saylau_tally::election::Election;
 use saylau_tally::law::{self, Edition};
@@ -42,22 +41,8 @@ impl AsRef<[ContestCount]> for Decided {
 }
 
 impl Decided {
-    /// Loads an election folder and decides every contest under `edition`. If `edition` is `None`, uses the edition
-    /// that the folder specifies or the one in force on election day.
-    ///
-    /// # Errors
-    ///
-    /// Returns an error if the folder cannot be loaded, or if [`from_loaded`](Self::from_loaded) fails.
-    pub fn from_folder(
-        folder: &InputPath,
-        edition: Option<&'static Edition>,
-        options: &Options,
-    ) -> Result<Self, Error> {
-        Self::from_loaded(folder, count_folder(folder, options)?, edition)
-    }
-
-    /// Works like [`from_folder`](Self::from_folder), for an election that is already loaded. `folder` is only used to
-    /// report errors.
+    /// Decides every contest under `edition`. If `edition` is `None`, uses the edition that the election specifies or the
+    /// one in force on election day. `folder` is only used to report errors.
     ///
     /// # Errors
     ///
@@ -92,11 +77,6 @@ impl Decided {
         let certification = saylau_report::certification(self, self.previous.as_ref(), provisional)?;
         Ok(Certification { completes: self.completes.clone(), ..certification })
     }
-}
-
-pub(crate) fn count_folder(folder: &InputPath, options: &Options) -> Result<Loaded, Error> {
-    let files = saylau_ingest::Files::new(saylau_ingest::Digests::Compute);
-    Ok(load_folder(folder, &files, options).map_err(|error| error.in_folder(folder))?)
 }
 
 /// Converts a [`law::Error`] into a user-facing error. If `folder` is empty, the user passed only files and options and

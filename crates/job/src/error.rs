@@ -118,10 +118,7 @@ impl Error {
     pub(crate) fn unread_rows(Loaded { findings, acceptances, election, .. }: &Loaded) -> Self {
         let findings = Finding::collect_sorted(findings, acceptances, election);
         let text = |language| {
-            let line = |finding: &Finding| {
-                let place = finding.place().map_or_default(|(file, line)| format!("{file}:{line}: "));
-                format!("{place}{} {}", finding.text(language), finding.help(language))
-            };
+            let line = |finding: &Finding| format!("{} {}", finding.text_with_place(language), finding.help(language));
             let blocking = findings.iter().filter(|finding| finding.is_blocking());
             blocking.take(MAX_LISTED).map(line).collect::<Vec<_>>().join("\n")
         };

@@ -70,6 +70,12 @@ impl Finding {
         self.count_finding()?.place.as_ref().map(|place| (place.file.as_str(), place.line))
     }
 
+    /// Returns the [text](Self::text) after the file and line, if the finding has any.
+    #[doc(hidden)]
+    pub fn text_with_place(&self, language: Language) -> String {
+        self.place().map_or_default(|(file, line)| format!("{file}:{line}: ")) + &self.text(language)
+    }
+
     /// Returns a description of the finding in `language`.
     pub fn text(&self, language: Language) -> String {
         match &self.0 {

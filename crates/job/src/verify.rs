@@ -1,14 +1,13 @@
 //! Verifies a result, either by itself or against its election folder.
 
 use saylau_i18n::message::msg;
-use saylau_ingest::Options;
+use saylau_ingest::{Digests, Options, load_folder};
 use saylau_record::record::Record;
 use saylau_record::release::former_release;
 use saylau_report::{Unverified, render_verification};
 use saylau_sources::input::InputPath;
 use saylau_tally::text::{Language, visible};
 
-use crate::decided::count_folder;
 use crate::folder::earlier_state::EarlierState;
 use crate::what_if::suppose_as;
 use crate::{Decided, Error, Files, Input, find_edition, input};
@@ -153,9 +152,11 @@ pub fn recount(
 /// Decides the election in `folder`, in the state from which `record` was produced.
 fn decide_for_record(record: &Record, folder: &InputPath, options: &Options) -> Result<(Decided, ChangedFiles), Error> {
     let edition = Some(record.edition.law().map_or_else(|| find_edition(&record.edition.name), Ok)?);
-    let (loaded, changed_files) = match EarlierState::find(record, folder)? {
-        Some(state) => (state.count(folder, options)?, ChangedFiles(state.changed)),
-        None => (count_folder(folder, options)?, ChangedFiles::default()),
+    let (loaded, changed_files) = if let Some(state) = EarlierState::find(record, folder)? {
+        (state.count(folder, options)?, ChangedFiles(state.changed))
+    } else {
+        let loaded = load_folder(folder, &saylau_ingest::Files::new(Digests::Compute), options);
+        (loaded.map_err(|error| error.in_folder(folder))?, ChangedFiles::default())
     };
     let decided = Decided::from_loaded(folder, suppose_as(record, loaded), edition)?;
     // If the stations cannot be held, the comparison with the record reports it.

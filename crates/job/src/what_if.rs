@@ -43,12 +43,7 @@ impl ResolvedElection<'_> {
             Kind::Custom if is_stated_elsewhere => (None, None),
             _ => return Ok(self),
         };
-        let method = match choices.method {
-            Some(MethodName::LargestRemainders) => Some(Method::LargestRemainders),
-            Some(MethodName::DHondt) => Some(Method::DHondt),
-            Some(MethodName::SainteLague) => Some(Method::SainteLague),
-            Some(MethodName::Scotland | MethodName::Portland) | None => None,
-        };
+        let method = choices.method.and_then(MethodName::for_lists);
         choices.method.take_if(|_| method.is_some());
         let (is_by_law, has_own_seats) = (choices.kind != Kind::Custom, choices.kind == Kind::Maslikhat);
         // An option that repeats the law of the kind replaces nothing.

@@ -476,6 +476,18 @@ pub enum MethodName {
     Portland,
 }
 
+impl MethodName {
+    /// Returns the allocation method, or `None` for a variant of the single transferable vote.
+    pub fn for_lists(self) -> Option<Method> {
+        match self {
+            Self::LargestRemainders => Some(Method::LargestRemainders),
+            Self::DHondt => Some(Method::DHondt),
+            Self::SainteLague => Some(Method::SainteLague),
+            Self::Scotland | Self::Portland => None,
+        }
+    }
+}
+
 impl From<Method> for MethodName {
     fn from(method: Method) -> Self {
         match method {

@@ -1,8 +1,8 @@
 //! The `[contest.rule]` table. Each rule has its own keys, and the keys of other rules are rejected.
 
 use saylau_i18n::message::msg;
+use saylau_tally::rules::CustomRule;
 use saylau_tally::rules::ranked::{Reading, StvMethod, Ties};
-use saylau_tally::rules::{CustomRule, Method};
 use toml::Spanned;
 
 use super::ElectionFile;
@@ -46,11 +46,11 @@ pub(super) fn read(
             seats: seats.or(each_has_seats.then_some(1)).ok_or_else(|| missing("seats"))?,
             bar,
             base: base.ok_or_else(|| missing("base"))?,
-            method: match method()?.get_ref() {
-                MethodName::LargestRemainders => Method::LargestRemainders,
-                MethodName::DHondt => Method::DHondt,
-                MethodName::SainteLague => Method::SainteLague,
-                _ => return Err(other_method(method()?, "largest-remainders, d-hondt, sainte-lague")),
+            method: {
+                let name = method()?;
+                name.get_ref()
+                    .for_lists()
+                    .ok_or_else(|| other_method(name, "largest-remainders, d-hondt, sainte-lague"))?
             },
         },
         Rule::Majority => CustomRule::Majority {

@@ -61,10 +61,7 @@ impl Count {
             Counted::Tally(tally) => tally.findings(),
             Counted::Result(result) => result.findings(),
         };
-        let text = |finding: Finding| {
-            finding.place().map_or_default(|(file, line)| format!("{file}:{line}: ")) + &finding.text(self.lang.0)
-        };
-        findings.into_iter().filter(Finding::is_warning).map(text).collect()
+        findings.into_iter().filter(Finding::is_warning).map(|finding| finding.text_with_place(self.lang.0)).collect()
     }
 
     fn files(&self, py: Python) -> BTreeMap<String, Vec<u8>> {

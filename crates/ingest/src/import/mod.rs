@@ -25,7 +25,6 @@ mod options;
 pub(crate) mod paper;
 pub(crate) mod papers;
 pub(crate) mod parts;
-
 pub(crate) mod places;
 mod profiles;
 mod ranks;

@@ -17,7 +17,7 @@ use saylau_tally::secrecy::Merging;
 use saylau_tally::text::{Id, Language};
 
 use super::groups::{self, Station};
-use super::slate_title;
+use super::{has_weights, slate_title};
 use crate::table::{Cell, Table};
 use crate::view::accounts::{ballots_cast, participants};
 use crate::view::regions::ShareBase;
@@ -160,7 +160,7 @@ impl<'a> Breakdown<'a> {
         let regions = if level == Some(Level::Region) { &loaded.election.regions[..] } else { &[] };
         let regions: BTreeMap<&Id, &str> =
             regions.iter().map(|region| (&region.id, region.name.get(language))).collect();
-        let is_weighted = loaded.mappings.iter().any(|mapping| mapping.weight_decimals.is_some());
+        let is_weighted = has_weights(&loaded.mappings);
         let station = |row: &'a StationCount| {
             let key = (&row.constituency, &row.station);
             while groups.next_if(|(constituency, station, _)| (constituency, station) < key).is_some() {}

@@ -8,6 +8,7 @@ pub(crate) mod unusual;
 use saylau_i18n::Words;
 use saylau_record::slate::Slate;
 use saylau_tally::election::Election;
+use saylau_tally::mapping::Mapping;
 
 use crate::view::titles;
 
@@ -18,4 +19,9 @@ pub(crate) fn slate_title(election: &Election, slate: &Slate, words: &Words) -> 
         Some(paper) => format!("{title}, {}", paper.name.get(words.language())),
         None => title,
     }
+}
+
+/// Returns `true` if the figures of any file are sums of weights.
+fn has_weights(mappings: &[Mapping]) -> bool {
+    mappings.iter().any(|mapping| mapping.weight_decimals.is_some())
 }

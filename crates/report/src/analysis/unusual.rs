@@ -12,6 +12,7 @@ use saylau_tally::count::{Account, ContestCount, Count, StationCount};
 use saylau_tally::election::{Contest, Role};
 use saylau_tally::text::Id;
 
+use super::has_weights;
 use crate::view::accounts::participants;
 
 /// 100 %, in the hundredths of a per cent in which shares are measured.
@@ -119,7 +120,7 @@ fn median(values: impl Iterator<Item = u64>) -> Option<u64> {
 /// nothing to show.
 pub(crate) fn screen(record: &Record, contest: &Contest, count: &ContestCount) -> Option<Screening> {
     // Sums of weights say little about how many people voted.
-    if record.mappings.iter().any(|mapping| mapping.weight_decimals.is_some()) {
+    if has_weights(&record.mappings) {
         return None;
     }
     let merged = record.secrecy.merged.iter().filter(|row| row.contest == contest.id);
