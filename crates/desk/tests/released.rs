@@ -6,6 +6,7 @@ use std::path::Path;
 use saylau_testing::Like;
 
 use crate::Desk;
+use crate::lot::assert_results_verify;
 use crate::scenarios::{close_and_certify, enter_protocol};
 
 const RELEASED: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../fixtures/released");
@@ -51,7 +52,10 @@ fn copy(from: &Path, to: &Path) {
 fn released_folder(release: &str) -> tempfile::TempDir {
     let (folder, release) = (tempfile::tempdir().unwrap(), Path::new(RELEASED).join(release));
     copy(&release.join("evening"), folder.path());
-    fs::copy(release.join("verify.html"), folder.path().join("result-1/verify.html")).unwrap();
+    let results = (1..).map(|number| folder.path().join(format!("result-{number}")));
+    for result in results.take_while(|result| result.is_dir()) {
+        fs::copy(release.join("verify.html"), result.join("verify.html")).unwrap();
+    }
     folder
 }
 
@@ -94,5 +98,22 @@ fn entry_from_release_0_2_can_be_completed() {
         );
         close_and_certify(&mut chair);
         assert!(chair.get("/hall").body.contains_like("@headline-elected(option=B. Berik)"));
+    }
+}
+
+#[test]
+fn released_runoff_can_be_shown_and_replaced() {
+    for lost in ["evening.log", "evening.db"] {
+        let folder = released_folder("0.8.0");
+        fs::remove_file(folder.path().join(lost)).unwrap();
+        let desk = Desk::start(folder.path(), "0");
+        let mut chair = desk.browser(&desk.code);
+        // B was second in the first round, and has 55 votes against 41 in the runoff.
+        assert!(chair.get("/protocol").body.contains_like("@headline-elected(option=B)"), "without {lost}");
+        let page = chair.get("/close");
+        assert_eq!(chair.send(&page, "/reopen", &[("reason", "a complaint")]).status, 303);
+        close_and_certify(&mut chair);
+        assert!(chair.get("/hall").body.contains_like("@headline-elected(option=B)"), "without {lost}");
+        assert_results_verify(folder.path(), 3);
     }
 }

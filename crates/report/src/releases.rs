@@ -10,4 +10,5 @@ pub(crate) const RELEASED_VERIFIERS: &[(&str, &str)] = &[
     ("saylau 0.5.0", "85349892d5b222d62036f2cd7d78d9533d11ac6563d8a53b541e28ba827745c3"),
     ("saylau 0.6.0", "f5c4abc23363d62326f2742dc804d1c5d39b6a2c81d7cda5a50689186d9aa99c"),
     ("saylau 0.7.0", "d97c697e7937223f6e1f9ded9e5407c83687a44189eaa45029d14f47aa7ee0a0"),
+    ("saylau 0.8.0", "686e4608ab845a524f4701fad5cf2d11122321ded6f06ad0892c7d78e465ee01"),
 ];
