@@ -70,3 +70,26 @@ fn late_duplicate_or_malformed_ballot_reports_line() {
     assert!(output.iter().all(|one| run.stderr.contains_like(one)), "{}", run.stderr);
     assert!(run.code == Some(3) && run.stdout.is_empty(), "{}", run.stdout);
 }
+
+#[test]
+fn packed_totals_past_the_limit_are_refused_by_every_command() {
+    let scratch = tempfile::tempdir().unwrap();
+    let path = |name: &str| scratch.path().join(name).to_str().unwrap().to_owned();
+    let mut archive = zip::ZipWriter::new(std::io::Cursor::new(Vec::new()));
+    let stored = zip::write::SimpleFileOptions::default().compression_method(zip::CompressionMethod::Stored);
+    archive.start_file("totals.csv", stored).unwrap();
+    let rows = "1,300,200\n".repeat(300_000);
+    std::io::Write::write_all(&mut archive, format!("station,Ash,Elm\n{rows}").as_bytes()).unwrap();
+    // The directory declares 600 MiB, which a stream of ballots may have in an archive of 3 MB.
+    let mut bytes = archive.finish().unwrap().into_inner();
+    let directory = bytes.windows(4).rposition(|start| start == b"PK\x01\x02").unwrap();
+    bytes[directory + 24..directory + 28].copy_from_slice(&(600_u32 << 20).to_le_bytes());
+    let (file, out) = (path("totals.zip"), path("out"));
+    fs::write(&file, bytes).unwrap();
+    let rule = ["--rule=plurality", "--seats=1", "--date=2024-06-09", "--out", &out];
+    for (command, more) in [("tally", &[][..]), ("inspect", &[]), ("init", &rule), ("certify", &rule)] {
+        let run = saylau([&[command, &file], more].concat());
+        assert!(run.stderr.contains_like("@file-too-large(most=536870912)"), "{command}: {}", run.stderr);
+        assert!(run.code == Some(2) && run.stderr.contains_like("@hint-max-bytes()"), "{command}: {}", run.stderr);
+    }
+}

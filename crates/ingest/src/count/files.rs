@@ -152,9 +152,9 @@ impl Files {
     }
 }
 
-/// Opens the whole text of a file, without a byte order mark.
+/// Opens the whole text of a file that will be held in memory, without a byte order mark.
 pub(crate) fn open_text(name: &str, path: &InputPath, opening: &OpenSettings) -> Result<Opened, Error> {
-    let Opened { mut text, read_as, stamp } = path.stream_to_count(name, opening)?;
+    let Opened { mut text, read_as, stamp } = path.stream_to_hold(name, opening)?;
     let mut start = Vec::new();
     (&mut text).take(BYTE_ORDER_MARK.len() as u64).read_to_end(&mut start).map_err(|error| explain(name, error))?;
     if start == BYTE_ORDER_MARK {

@@ -13,6 +13,7 @@ mod digested;
 mod encoding;
 mod failure;
 mod gzip;
+mod held;
 mod json_lines;
 mod kind;
 mod unstated;

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use saylau_manifest::Description;
 use saylau_sources::blocks::Blocks;
 use saylau_sources::coded::{CodedFile, CodedRows};
-use saylau_sources::error::Error;
+use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::{Bytes, Folder, ReadFile};
 use saylau_sources::opening::{Digest, Opened, explain};
 use saylau_sources::records::normalise_line_ends;
@@ -130,7 +130,11 @@ impl<'a> FileReader<'a> {
             if let Some(width) = sheet.width()
                 && rows.is_none()
             {
-                rows = self.files.table(path, &location, opening, width, self.digests).ok();
+                // Other faults are found again row by row, where they have a line.
+                rows = match self.files.table(path, &location, opening, width, self.digests) {
+                    Err(error) if error.kind() == ErrorKind::TooLarge => return Err(error),
+                    table => table.ok(),
+                };
             }
             self.table = rows.map(SharedTable::new);
         }
