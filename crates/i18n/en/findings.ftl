@@ -140,6 +140,14 @@ finding-votes-too-large = { $cell } is too large: no figure and no sum may be la
     .heading = Number too large
     .expected = expected a smaller number
     .help = Compare the cell with the signed protocol; two figures may have run into one.
+finding-weight-too-precise = The weight { $cell } has more decimals than the limit of { $limit }. Round it.
+    .heading = Weight with too many decimals
+    .expected = expected fewer decimals
+    .help = Round the weight in the file to six decimals or fewer. In an election folder, raise `decimals` in election.toml if it is lower.
+finding-weight-too-large = The weight { $cell } is larger than the limit of { $limit }. Use fewer decimals or a larger unit.
+    .heading = Weight too large
+    .expected = expected a smaller weight
+    .help = Check the weight. If it is right, round all weights to fewer decimals, or give them in a larger unit, such as thousands.
 finding-row-length = The row has { $cells } { $cells-plural ->
     [one] cell
    *[other] cells

@@ -82,11 +82,13 @@ pub struct SourceFlags {
     pub overvotes_with_abstention: bool,
     /// The first row may have further columns without a header.
     pub reads_unnamed_columns: bool,
+    /// A weight past a limit has a finding of its own, instead of `votes-not-a-number`.
+    pub names_weight_limits: bool,
 }
 
 impl SourceFlags {
     /// The revision that this release writes.
-    pub const LATEST: u64 = 4;
+    pub const LATEST: u64 = 5;
 
     /// Returns the flags of a revision.
     pub fn from_revision(revision: u64) -> Self {
@@ -105,6 +107,7 @@ impl SourceFlags {
             compares_summaries: revision >= 3,
             overvotes_with_abstention: revision >= 4,
             reads_unnamed_columns: revision >= 4,
+            names_weight_limits: revision >= 5,
         }
     }
 }

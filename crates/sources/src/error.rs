@@ -112,7 +112,7 @@ impl ErrorKind {
                 "A header that `election.toml` names appears more than once: refer to the column by its position."
             }
             Self::Register => "The register of stations has an invalid row.",
-            Self::Overflow => "A sum of figures is larger than a 64-bit number.",
+            Self::Overflow => "A sum of figures or of weights is larger than its limit.",
             Self::Internal => "This is a bug in the program, not in your files: please report it.",
         }
     }

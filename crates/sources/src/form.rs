@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::num::NonZeroUsize;
 
+use rust_decimal::Decimal;
 use serde::{Deserialize, Serialize};
 
 use crate::sheet::{Row, text};
@@ -107,16 +108,58 @@ pub struct Weight {
     pub decimal_comma: bool,
 }
 
+/// The limit that a number passes as a weight.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum WeightLimit {
+    /// It has more than this many decimals.
+    Decimals(u8),
+    /// It is larger than this many units of the last decimal place.
+    Units(u64),
+}
+
 impl Weight {
-    /// Parses a weight. Returns `None` if the cell is not a number or has too many decimals.
+    /// The most decimals in which the importer counts weights.
+    pub const MAX_DECIMALS: u8 = 6;
+
+    /// Parses a weight. Returns `None` if the cell is not a number or [passes a limit](Self::limit_passed).
     pub fn of(self, cell: &str) -> Option<u64> {
         let number = crate::values::decimal(cell, self.decimal_comma)?.normalize();
         let scale = 10_u64.checked_pow(u32::from(self.decimals).checked_sub(number.scale())?)?;
         u64::try_from(number.mantissa()).ok()?.checked_mul(scale).filter(|weight| *weight < WEIGHT_LIMIT)
     }
+
+    /// Writes a number of units of the last decimal place as a cell of this column would.
+    pub fn written(self, units: u64) -> String {
+        let digits = format!("{units:0>width$}", width = usize::from(self.decimals) + 1);
+        match digits.split_at(digits.len() - usize::from(self.decimals)) {
+            (whole, "") => whole.to_owned(),
+            (whole, fraction) => format!("{whole}{}{fraction}", if self.decimal_comma { ',' } else { '.' }),
+        }
+    }
+
+    /// Returns the limit that a cell passes, or `None` if it is a valid weight or not a number.
+    pub fn limit_passed(self, cell: &str) -> Option<WeightLimit> {
+        let most_decimals = self.decimals.max(Self::MAX_DECIMALS);
+        let (too_precise, too_large) = (WeightLimit::Decimals(most_decimals), WeightLimit::Units(WEIGHT_LIMIT - 1));
+        // Programs write very small and very large floats with an exponent.
+        let number = crate::values::decimal(cell, self.decimal_comma).or_else(|| Decimal::from_scientific(cell).ok());
+        let Some(number) = number.filter(Decimal::is_sign_positive).map(|number| number.normalize()) else {
+            // A `Decimal` has room for 28 digits.
+            let (whole, fraction) = cell.split_once(if self.decimal_comma { ',' } else { '.' }).unwrap_or((cell, ""));
+            let is_number = cell.len() > 28 && whole.bytes().chain(fraction.bytes()).all(|byte| byte.is_ascii_digit());
+            return is_number.then_some(if fraction.len() > most_decimals.into() { too_precise } else { too_large });
+        };
+        if number.scale() > most_decimals.into() {
+            Some(too_precise)
+        } else if number.scale() > self.decimals.into() {
+            Some(WeightLimit::Decimals(self.decimals))
+        } else {
+            Self { decimal_comma: false, ..self }.of(&number.to_string()).is_none().then_some(too_large)
+        }
+    }
 }
 
-/// The maximum weight, chosen so that sums of millions of weights stay exact.
+/// Every weight is below this many units, so that sums of millions of weights fit in 64 bits.
 const WEIGHT_LIMIT: u64 = 1 << 40;
 
 /// A cell value that identifies a row.
@@ -297,6 +340,22 @@ mod tests {
         assert_eq!([of(1, false, "12.50 %"), of(0, false, "7.0"), of(1, false, ".5")], [125, 7, 5].map(Some));
         for cell in ["", ".", "0.125", "1,5", "-1", "1/3", "1e3", "+4", "99999999999999"] {
             assert_eq!(of(2, false, cell), None, "{cell}");
+        }
+    }
+
+    #[test]
+    fn number_names_the_limit_that_it_passes() {
+        let weight = Weight { column: Position(0), decimals: 2, decimal_comma: false };
+        let (long, large) = ("3".repeat(40), Some(WeightLimit::Units(1_099_511_627_775)));
+        for cell in ["70.30000000000001", "1e-07", &format!("0.{long}")] {
+            assert_eq!(weight.limit_passed(cell), Some(WeightLimit::Decimals(6)), "{cell}");
+        }
+        assert_eq!(weight.limit_passed("0.125"), Some(WeightLimit::Decimals(2)));
+        for cell in ["10995116277.76", "20,000,000,000", "1e+16", &long] {
+            assert_eq!(weight.limit_passed(cell), large, "{cell}");
+        }
+        for cell in ["10995116277.75", "1.500000000", "", "-1", "1/3", "1e3"] {
+            assert_eq!(weight.limit_passed(cell), None, "{cell}");
         }
     }
 

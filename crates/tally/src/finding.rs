@@ -34,13 +34,15 @@ pub struct Finding {
 }
 
 /// The codes of findings about unreadable or missing figures.
-const MISSING_FIGURE_CODES: [Code; 6] = [
+const MISSING_FIGURE_CODES: [Code; 8] = [
     Code::CellEmpty,
     Code::ProtocolWithoutFigures,
     Code::RepeatVotingPending,
     Code::VotesNotANumber,
     Code::VotesTooLarge,
     Code::VotesWrittenOtherwise,
+    Code::WeightTooLarge,
+    Code::WeightTooPrecise,
 ];
 
 impl Finding {

@@ -84,6 +84,7 @@ codes! {
     StationInTwoParts = "station-in-two-parts", ListDeputies = "list-deputies",
     MoreVotesThanValidBallots = "more-votes-than-valid-ballots", StationOverVoters = "station-over-voters",
     LastLineUnfinished = "last-line-unfinished",
+    WeightTooPrecise = "weight-too-precise", WeightTooLarge = "weight-too-large",
 }
 
 impl Code {

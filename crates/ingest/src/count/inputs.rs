@@ -123,6 +123,7 @@ impl Inputs {
             streamed = input.files.ballots(scope.file.reading_settings()?, || {
                 let mut counted = ballot_groups::count(scope, input, self, &excluded)?;
                 counted.extend(cvr::count(scope, input, self, &cvr_sources)?);
+                cvr::weights::check_sums(scope, self, &counted)?;
                 Ok(counted)
             })?;
         }

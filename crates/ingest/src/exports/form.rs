@@ -5,7 +5,7 @@ use saylau_i18n::message::msg;
 use saylau_sources::ballots::groups::{Group, Grouping};
 use saylau_sources::error::{Error, ErrorKind};
 use saylau_sources::folder::{Bytes, ReadFile};
-use saylau_sources::form::{Form, Keep, Question, ValueKind};
+use saylau_sources::form::{Form, Keep, Question, ValueKind, Weight, WeightLimit};
 use saylau_sources::opening::{OpenSettings, Opened};
 use saylau_sources::reason::Reason;
 use saylau_sources::sheet::{Row, Sheet, text};
@@ -120,11 +120,21 @@ fn emit_ballot(
 ) -> Result<(), Error> {
     let times = form.weight.map_or(Ok(1), |weight| {
         let cell = text(row.cell(weight.column.0));
-        weight.of(cell).ok_or_else(|| Reason::at(Code::VotesNotANumber, weight.column.0).text("cell", cell))
+        weight.of(cell).ok_or_else(|| not_a_weight(weight, cell, sink.flags().names_weight_limits))
     });
     // An absent voter may have no weight.
     let answers = if answers.is_empty() { Ok(answers) } else { times.clone().map(|_| answers) };
     sink.ballot(contests, &Ballot::in_table(row, times.unwrap_or(0).saturating_mul(copies), answers))
+}
+
+/// Returns the reason to reject a row whose `cell` is not a valid weight.
+fn not_a_weight(weight: Weight, cell: &str, names_limits: bool) -> Reason {
+    let reason = |code| Reason::at(code, weight.column.0).text("cell", cell);
+    match weight.limit_passed(cell).filter(|_| names_limits) {
+        Some(WeightLimit::Decimals(most)) => reason(Code::WeightTooPrecise).text("limit", most.to_string()),
+        Some(WeightLimit::Units(most)) => reason(Code::WeightTooLarge).text("limit", weight.written(most)),
+        None => reason(Code::VotesNotANumber),
+    }
 }
 
 /// Whether `row` has a whole number in every column of a question that expects names, as a hand-made total does.

@@ -25,8 +25,6 @@ use crate::exports::own_cells::plain_address;
 /// A column with at most this many distinct cells in the sample is always part of the group key.
 const FEW_VALUES: usize = 64;
 
-/// A weight with more decimals is refused.
-const MAX_WEIGHT_DECIMALS: u8 = 6;
 /// Reads all rows of the tables of ballots among `tables`.
 pub(crate) fn read(tables: &mut [Table], files: &Files, options: &Options) -> Result<(), Error> {
     if let Some(name) = options.group_by {
@@ -307,7 +305,7 @@ pub(crate) fn weight(table: &Table) -> Option<Weight> {
         decimals: values
             .iter()
             .filter_map(decimals)
-            .filter(|decimals| *decimals <= MAX_WEIGHT_DECIMALS)
+            .filter(|decimals| *decimals <= Weight::MAX_DECIMALS)
             .max()
             .unwrap_or(0),
         decimal_comma,

@@ -9,6 +9,7 @@ mod places;
 mod ranking;
 mod skip;
 mod totals;
+pub(crate) mod weights;
 
 use rayon::prelude::*;
 use saylau_i18n::message::msg;
