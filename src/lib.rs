@@ -43,6 +43,8 @@ pub use saylau_job::{
     Files, Finding, Input, Outcome, Question, Reading, Table, Tally, Verification, verify, verify_with_inputs,
 };
 pub use saylau_sources::input::ReadAt;
+#[doc(hidden)]
+pub use saylau_sources::stop::Stop;
 #[doc(inline)]
 pub use saylau_tally::annulment::Area;
 pub use saylau_tally::share::Ratio;

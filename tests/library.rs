@@ -475,3 +475,28 @@ fn outcome_serialises_with_names() {
     }]);
     assert_eq!(serde_json::to_value(result.outcome()).unwrap(), expected);
 }
+
+#[test]
+fn stopped_count_fails_and_writes_nothing() {
+    let scratch = tempfile::tempdir().unwrap();
+    let (file, out) = (scratch.path().join("votes.csv"), scratch.path().join("out"));
+    fs::write(&file, format!("choice\n{}", "Ash\nAsh\nElm\n".repeat(1 << 20))).unwrap();
+    let stoppable = || {
+        let stop = saylau::Stop::default();
+        let shared = stop.clone();
+        (stop, rayon::ThreadPoolBuilder::new().start_handler(move |_| shared.obey()).build().unwrap())
+    };
+    for input in [Input::path(&file), Input::bytes("votes.csv", fs::read(&file).unwrap())] {
+        let election = president().ballots(input);
+
+        let (stop, pool) = stoppable();
+        let stopped_at_first_read = election.clone().progress(move |_| stop.request());
+        assert!(pool.install(|| stopped_at_first_read.tally()).is_err());
+
+        let (stop, pool) = stoppable();
+        let result = pool.install(|| election.certify()).unwrap();
+        stop.request();
+        assert!(pool.install(|| result.write_to(&out)).is_err());
+        assert_eq!(fs::read_dir(scratch.path()).unwrap().count(), 1);
+    }
+}

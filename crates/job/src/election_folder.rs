@@ -10,6 +10,7 @@ use std::sync::Arc;
 use saylau_record::disk::staging::{Staging, parent, sync_folder, write_file};
 use saylau_sources::early_copy::{EarlyCopy, mode};
 use saylau_sources::input::InputPath;
+use saylau_sources::stop;
 use tempfile::TempPath;
 
 use crate::folder::history::HISTORY;
@@ -161,6 +162,7 @@ pub(crate) fn populate_dir(dir: &Path, copies: &Copies, texts: &[(&str, &str)]) 
     let mut early = copies.early.clone();
     for (from, name) in &copies.files {
         let to = &dir.join(name);
+        stop::check().map_err(copy_error(from))?;
         if let Some(copy) = early.remove(&**from)
             && from.is_on_disk()
             && fs::create_dir_all(parent(to)).and_then(|()| copy.keep_as(to)).map_err(copy_error(from))?

@@ -1,14 +1,15 @@
 //! A finished count, and its tables as Python objects.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use pyo3::IntoPyObjectExt;
 use pyo3::prelude::*;
 use pyo3::types::{PyDict, PyString};
 use saylau::{Cell, ElectionResult, Finding, Table, Tally};
 
-use crate::error;
 use crate::job::Lang;
+use crate::{error, worker};
 
 type Rows<'py> = Vec<Bound<'py, PyDict>>;
 
@@ -19,54 +20,58 @@ pub(crate) enum Counted {
 
 #[pyclass(frozen, module = "saylau._native")]
 pub(crate) struct Count {
-    counted: Counted,
+    counted: Arc<Counted>,
     lang: Lang,
 }
 
 impl Count {
     pub(crate) fn new(counted: Counted, lang: Lang) -> Self {
-        Self { counted, lang }
+        Self { counted: Arc::new(counted), lang }
     }
 }
 
 #[pymethods]
 impl Count {
     fn headline(&self) -> Option<String> {
-        match &self.counted {
+        match &*self.counted {
             Counted::Tally(tally) => tally.headline(self.lang.0),
             Counted::Result(result) => Some(result.headline(self.lang.0)),
         }
     }
 
     fn outcome<'py>(&self, py: Python<'py>) -> PyResult<Option<Rows<'py>>> {
-        let table = match &self.counted {
+        let table = match &*self.counted {
             Counted::Tally(tally) => tally.outcome_table(),
             Counted::Result(result) => Some(result.outcome_table()),
         };
         table.map(|table| rows(py, &table)).transpose()
     }
 
-    fn sums<'py>(&self, py: Python<'py>, column: Option<&str>) -> PyResult<Rows<'py>> {
-        let table = py.detach(|| match (&self.counted, column) {
+    fn sums<'py>(&self, py: Python<'py>, column: Option<String>) -> PyResult<Rows<'py>> {
+        let counted = Arc::clone(&self.counted);
+        let table = worker::read(py, move || match (&*counted, column.as_deref()) {
             (Counted::Tally(tally), None) => tally.totals(),
             (Counted::Tally(tally), Some(column)) => tally.by(column),
             (Counted::Result(result), None) => result.totals(),
             (Counted::Result(result), Some(column)) => result.by(column),
-        });
+        })?;
         rows(py, &table.map_err(|error| error::raise(&error, self.lang))?)
     }
 
     fn warnings(&self) -> Vec<String> {
-        let findings = match &self.counted {
+        let findings = match &*self.counted {
             Counted::Tally(tally) => tally.findings(),
             Counted::Result(result) => result.findings(),
         };
         findings.into_iter().filter(Finding::is_warning).map(|finding| finding.text_with_place(self.lang.0)).collect()
     }
 
-    fn files(&self, py: Python) -> BTreeMap<String, Vec<u8>> {
-        let Counted::Result(result) = &self.counted else { return BTreeMap::new() };
-        py.detach(|| result.files().iter().map(|(name, bytes)| (name.to_owned(), bytes.to_vec())).collect())
+    fn files(&self, py: Python) -> PyResult<BTreeMap<String, Vec<u8>>> {
+        let counted = Arc::clone(&self.counted);
+        worker::read(py, move || {
+            let Counted::Result(result) = &*counted else { return BTreeMap::new() };
+            result.files().iter().map(|(name, bytes)| (name.to_owned(), bytes.to_vec())).collect()
+        })
     }
 }
 
@@ -81,6 +86,7 @@ fn rows<'py>(py: Python<'py>, table: &Table) -> PyResult<Rows<'py>> {
     };
     let columns: Vec<_> = table.columns().iter().enumerate().map(column).collect();
     let row = |cells: &Vec<Cell>| {
+        py.check_signals()?;
         let row = PyDict::new(py);
         for ((name, has_text, has_decimals), cell) in columns.iter().zip(cells) {
             let value = match cell {

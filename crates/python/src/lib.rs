@@ -8,6 +8,7 @@
 mod count;
 mod error;
 mod job;
+mod worker;
 
 use std::collections::BTreeMap;
 use std::path::PathBuf;
@@ -22,14 +23,22 @@ use crate::job::{Job, Lang};
 #[pyfunction]
 fn tally(py: Python, job: Job) -> PyResult<Count> {
     let (lang, election) = (job.lang, job.into_election());
-    let tally = py.detach(|| election.tally()).map_err(|error| error::raise(&error, lang))?;
+    let tally = worker::read(py, move || election.tally())?.map_err(|error| error::raise(&error, lang))?;
     Ok(Count::new(Counted::Tally(Box::new(tally)), lang))
 }
 
 #[pyfunction]
 fn certify(py: Python, job: Job, out: Option<PathBuf>) -> PyResult<Count> {
     let (lang, election) = (job.lang, job.into_election());
-    let result = py.detach(|| out.map_or_else(|| election.certify(), |out| election.certify_to(out)));
+    let result = match out {
+        None => worker::read(py, move || election.certify())?,
+        Some(out) => {
+            let folder = out.clone();
+            let counted = worker::read(py, move || election.count_to_write(Some(&folder))?.into_result())?;
+            let result = counted.map_err(|error| error::raise(&error, lang))?;
+            worker::write(py, move || result.write_to(out).map(|()| result))?
+        }
+    };
     Ok(Count::new(Counted::Result(Box::new(result.map_err(|error| error::raise(&error, lang))?)), lang))
 }
 
@@ -41,10 +50,10 @@ fn verify(
     inputs: Option<PathBuf>,
     lang: Lang,
 ) -> PyResult<(bool, String, Option<String>)> {
-    let verification = py.detach(|| {
+    let verification = worker::read(py, move || {
         let files: Files = files.into_iter().map(|(name, bytes)| (name, bytes.to_vec())).collect();
         inputs.map_or_else(|| saylau::verify(&files), |inputs| saylau::verify_with_inputs(&files, &Input::path(inputs)))
-    });
+    })?;
     let verification = verification.map_err(|error| error::raise(&error, lang))?;
     Ok((verification.passed(), verification.text(lang.0), verification.record_sha256().map(str::to_owned)))
 }

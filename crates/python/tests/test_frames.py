@@ -1,12 +1,27 @@
 """A frame is counted as the table that it shows."""
 
+from pathlib import Path
+
 import pandas
 import polars
+import pyarrow
 import pytest
 
 import saylau
 
-FRAMES = pytest.mark.parametrize("frame", [pandas.DataFrame, polars.DataFrame, polars.LazyFrame])
+
+def arrow_backed(columns):
+    return pyarrow.table(columns).to_pandas(types_mapper=pandas.ArrowDtype)
+
+
+def rows(columns):
+    return [dict(zip(columns, row, strict=True)) for row in zip(*columns.values(), strict=True)]
+
+
+FRAMES = pytest.mark.parametrize(
+    "frame", [pandas.DataFrame, arrow_backed, polars.DataFrame, polars.LazyFrame, pyarrow.table, rows]
+)
+NAN = float("nan")
 
 
 def votes(count):
@@ -37,6 +52,25 @@ def test_ranks_with_gaps_stay_whole_numbers(frame):
     ranks = {"Ash": [1, 1, None, 2, None], "Elm": [2, None, 1, 1, 2], "Oak": [None, 2, 2, None, 1]}
     count = saylau.tally(frame({"ballot": [1, 2, 3, 4, 5], **ranks}), rule="instant-runoff")
     assert count.headline.startswith("Elm is elected")
+
+
+@FRAMES
+def test_nan_is_a_missing_value(frame):
+    numbers = {"ballot": list(range(1, 10))}
+    for columns in [{}, numbers]:
+        count = saylau.tally(frame({**columns, "choice": [1.0, 2.0, 2.0, 2.0, None] + [NAN] * 4}), rule="plurality")
+        assert {float(name): votes for name, votes in votes(count).items()} == {1: 1, 2: 3}
+        assert count.totals[0]["ballots"] == 9
+    ranks = {"Ash": [1.0, 1.0, NAN, 2.0, NAN], "Elm": [2.0, NAN, 1.0, 1.0, 2.0], "Oak": [NAN, 2.0, 2.0, NAN, 1.0]}
+    count = saylau.tally(frame({"ballot": [1, 2, 3, 4, 5], **ranks}), rule="instant-runoff")
+    assert count.headline.startswith("Elm is elected")
+
+
+@FRAMES
+def test_nan_is_stored_as_an_empty_cell(frame):
+    totals = frame({"station": [1, 2], "Ash": [30, 12], "Elm": [20, 25], "note": [NAN, NAN]})
+    saylau.certify(totals, rule="plurality", seats=1, date="2024-06-09", column={"none": "note"}, out="out")
+    assert Path("out-election/votes.csv").read_text() == "station,Ash,Elm,note\n1,30,20,\n2,12,25,\n"
 
 
 @FRAMES

@@ -481,11 +481,17 @@ impl Documents {
     /// Returns an error if `out` contains anything other than an unsigned result of the same election, or if writing
     /// fails.
     pub fn write(&self, out: &Path) -> Result<Written, Error> {
+        let check_stop =
+            || saylau_sources::stop::check().map_err(|error| saylau_record::disk::staging::failed(out, error));
+        check_stop()?;
         let decide = &|| overwrite::decide(out, &self.record);
         let (Some(rows), Record { digests, .. }) = (&self.rows, &self.record) else {
             return self.bundle.write_with(out, None, decide);
         };
-        let make = &|out: ChunkSink| results_csv::write_chunks(&self.record, (*rows.counts).as_ref(), out);
+        let make = &|sink: ChunkSink| {
+            let mut sink = |chunk: &[u8]| check_stop().and_then(|()| sink(chunk));
+            results_csv::write_chunks(&self.record, (*rows.counts).as_ref(), &mut sink)
+        };
         self.bundle.write_with(out, Some(&Streamed { name: RESULTS, sha256: &digests.results_csv, make }), decide)
     }
 

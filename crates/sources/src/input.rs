@@ -19,6 +19,7 @@ use crate::early_copy::{EarlyCopies, EarlyCopy};
 use crate::file_version::FileVersion;
 use crate::opening::{OpenSettings, Workbooks};
 use crate::shared::{Shared, Sharing};
+use crate::stop::stoppable;
 
 /// Bytes that several threads can read by range. They must not change until the election is written.
 pub trait ReadAt: Send + Sync {
@@ -239,11 +240,11 @@ impl InputPath {
     /// Opens a file for reading.
     pub fn open(&self) -> io::Result<Box<dyn Seekable>> {
         if self.is_on_disk() {
-            return Ok(Box::new(File::open(&self.path)?));
+            return Ok(stoppable(File::open(&self.path)?));
         }
         let missing = || if self.is_dir() { ErrorKind::IsADirectory } else { ErrorKind::NotFound };
         let bytes = self.store.held.get(&normalised(&self.path)).ok_or_else(missing)?;
-        Ok(Box::new(Reader { bytes: Arc::clone(bytes), offset: 0 }))
+        Ok(stoppable(Reader { bytes: Arc::clone(bytes), offset: 0 }))
     }
 
     /// Reads a whole file.

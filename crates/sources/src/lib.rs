@@ -40,6 +40,7 @@ pub mod reshaped;
 pub mod row_rules;
 mod shared;
 pub mod sheet;
+pub mod stop;
 pub mod titles;
 mod toml_error;
 pub mod toml_text;

@@ -4,10 +4,11 @@
     pandas.DataFrame(result.outcome)
     polars.DataFrame(result.by("region"))
 
-Votes are paths, bytes, or pandas or Polars frames. A dictionary gives bytes and frames their file names.
+Votes are paths, bytes, frames of pandas or Polars, Arrow tables, or lists of dictionaries, in which NaN is a missing
+value. A dictionary gives bytes and frames their file names.
 
-The other keyword arguments are the options of `saylau certify`, with `_` for `-`. A list repeats an option, and a
-dictionary gives its `NAME=VALUE` pairs. An option that takes a file also takes bytes or a frame.
+The other keyword arguments are the options of `saylau certify`, with `_` for `-`. A list or an array repeats an
+option, and a dictionary gives its `NAME=VALUE` pairs. An option that takes a file also takes bytes or a frame.
 """
 
 import os

@@ -17,6 +17,7 @@ use super::error::Error;
 use super::pass::Pass;
 use super::schedule::{InputStats, Job, State};
 use crate::lock;
+use crate::stop::Stop;
 
 /// The number of times an idle thread spins before it sleeps, which takes some tens of microseconds.
 const SPIN_LIMIT: usize = 1000;
@@ -31,6 +32,7 @@ struct Shared<'a> {
     wake: Condvar,
     pass: &'a Pass,
     progress: &'a (dyn Fn(u64) + Sync),
+    stop: Option<Stop>,
 }
 
 /// Passes every block of the inputs to `count`. `init` creates each thread's state, and `count` returns the number of
@@ -49,6 +51,7 @@ pub(super) fn run<C: Send>(
         wake: Condvar::new(),
         pass,
         progress,
+        stop: Stop::current(),
     };
     let work = |worker: usize| {
         let mut counter = init();
@@ -157,7 +160,10 @@ impl Shared<'_> {
             }
             Job::Fetch(input, index, mut bytes, buffer) => {
                 let size = self.pass.settings.block_size;
-                let fetched = bytes.fetch(index, size, buffer).map_err(|source| self.pass.read_error(input, source));
+                let may_go_on = self.stop.as_ref().map_or(Ok(()), Stop::check);
+                let fetched = may_go_on
+                    .and_then(|()| bytes.fetch(index, size, buffer))
+                    .map_err(|source| self.pass.read_error(input, source));
                 let read = fetched.as_ref().map_or(0, |fetched| fetched.read as u64);
                 (self.progress)(self.bytes_read.fetch_add(read, Ordering::Relaxed) + read);
                 let mut state = self.lock();
