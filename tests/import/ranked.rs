@@ -46,3 +46,13 @@ fn typo_at_later_rank_is_a_question() {
     let rows = numbered("Rank 1,Rank 2", &[(4, "Ann Ash,"), (3, "Ben Birch,"), (2, "Cy Cedar,Ben Brich")]);
     Election::with_ballots(&rows).suggested_options(&["b.csv", &RANKED.join(" ")], &["Ben Brich=Ben Birch"]);
 }
+
+#[test]
+fn nan_is_no_choice() {
+    let single = "ballot,choice\n1,1.0\n2,2.0\n3,2.0\n4,NaN\n5,NaN\n6,NaN\n";
+    let ranked = "ballot,Rank 1,Rank 2\n1,1.0,NaN\n2,2.0,1.0\n3,2.0,NaN\n4,NaN,NaN\n5,NaN,NaN\n6,NaN,NaN\n";
+    for (rule, ballots) in [(&super::election::CLUB[..], single), (&RANKED[..], ranked)] {
+        let elected = ["@headline-elected(option=2.0)"];
+        Election::with_ballots(ballots).expect_exit(0, &["b.csv", &rule.join(" ")], &elected);
+    }
+}
