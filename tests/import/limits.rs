@@ -93,3 +93,15 @@ fn packed_totals_past_the_limit_are_refused_by_every_command() {
         assert!(run.code == Some(2) && run.stderr.contains_like("@hint-max-bytes()"), "{command}: {}", run.stderr);
     }
 }
+
+#[test]
+fn max_bytes_applies_to_a_table_of_voters() {
+    let scratch = tempfile::tempdir().unwrap();
+    let roll = scratch.path().join("roll.csv");
+    let mut text = "email,station\n".to_owned();
+    (0..3000).for_each(|voter| writeln!(text, "v{voter}@example.org,{}", voter % 3 + 1).unwrap());
+    fs::write(&roll, text).unwrap();
+    let run = |limit| tally(STATIONS, &["--voters", roll.to_str().unwrap(), limit]);
+    assert!(run("--max-bytes=10K").stderr.contains_like("@file-too-large(most=10240)"));
+    assert_eq!(run("--max-bytes=1M").code, Some(0));
+}

@@ -28,9 +28,9 @@ pub struct SideTable {
 /// # Errors
 ///
 /// Returns an error if the file cannot be read, is not a table, or has a row of another width.
-pub fn side_table(path: &InputPath, encoding: Option<&str>) -> Result<SideTable, ImportError> {
-    let wanted =
-        OpenSettings { encoding: encoding.map(head::encoding).transpose()?, guesses: true, ..OpenSettings::default() };
+pub fn side_table(path: &InputPath, encoding: Option<&str>, max_bytes: Option<u64>) -> Result<SideTable, ImportError> {
+    let encoding = encoding.map(head::encoding).transpose()?;
+    let wanted = OpenSettings { encoding, guesses: true, max_bytes, ..OpenSettings::default() };
     let head = Head::open(path, &wanted, None, None)?;
     let mut text = read_whole(&head.name, head.stream()?.text, &wanted)?;
     normalise_line_ends(&mut text);

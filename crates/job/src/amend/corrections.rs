@@ -154,7 +154,7 @@ impl Editor<'_> {
             return Ok(Vec::new());
         }
         let Some(path) = find_file(&self.plan.files, name) else { return Ok(Vec::new()) };
-        Ok(parse_rows(&SideTable::read_as(path, None)?, &self.loaded.election)?)
+        Ok(parse_rows(&SideTable::read_as(path, None, self.request.options.max_bytes)?, &self.loaded.election)?)
     }
 }
 

@@ -46,7 +46,7 @@ impl Members {
     ///
     /// Returns an error if the table cannot be read, a member is invalid, or too few members have a key.
     pub fn read(path: &InputPath) -> Result<Self, ImportError> {
-        Ok(Self::from_table(SideTable::read_as(path, None)?)?)
+        Ok(Self::from_table(SideTable::read_as(path, None, None)?)?)
     }
 
     pub(crate) fn from_table(table: SideTable) -> Result<Self, Error> {

@@ -54,7 +54,7 @@ impl SideTable {
     /// Reads a table. `--encoding` is not applied to a table in Unicode, because it may describe only the ballots.
     pub(crate) fn read(path: &InputPath, request: &Request) -> Result<Self, ImportError> {
         let encoding = request.reading.encoding.as_deref().filter(|name| !name.to_lowercase().starts_with("utf"));
-        let table = Self::read_as(path, encoding)?;
+        let table = Self::read_as(path, encoding, request.options.max_bytes)?;
         let is_detected =
             encoding.is_none() && table.opening.encoding.is_some_and(|found| !found.name().starts_with("utf"));
         if is_detected && request.reading.is_strict {
@@ -63,9 +63,13 @@ impl SideTable {
         Ok(table)
     }
 
-    pub(crate) fn read_as(path: &InputPath, encoding: Option<&str>) -> Result<Self, ImportError> {
+    pub(crate) fn read_as(
+        path: &InputPath,
+        encoding: Option<&str>,
+        max_bytes: Option<u64>,
+    ) -> Result<Self, ImportError> {
         paths::expand(std::slice::from_ref(path))?;
-        let table = side_table(path, encoding)?;
+        let table = side_table(path, encoding, max_bytes)?;
         let (lines, rows) =
             table.rows.into_iter().map(|(line, row)| (usize::try_from(line).unwrap_or(usize::MAX), row)).unzip();
         let (title, skip_rows, opening) = (table.title, table.skip_rows, table.opening);
