@@ -58,7 +58,7 @@ def test_ranks_with_gaps_stay_whole_numbers(frame):
 def test_nan_is_a_missing_value(frame):
     numbers = {"ballot": list(range(1, 10))}
     for columns in [{}, numbers]:
-        count = saylau.tally(frame({**columns, "choice": [1.0, 2.0, 2.0, 2.0, None] + [NAN] * 4}), rule="plurality")
+        count = saylau.tally(frame({**columns, "choice": [1.0, 2.0, 2.0, 2.0, None] + [NAN] * 4}))
         assert {float(name): votes for name, votes in votes(count).items()} == {1: 1, 2: 3}
         assert count.totals[0]["ballots"] == 9
     ranks = {"Ash": [1.0, 1.0, NAN, 2.0, NAN], "Elm": [2.0, NAN, 1.0, 1.0, 2.0], "Oak": [NAN, 2.0, 2.0, NAN, 1.0]}

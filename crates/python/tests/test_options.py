@@ -88,7 +88,7 @@ def test_value_without_a_meaning_is_refused(option, value):
 def test_kinds_of_options_are_those_of_the_command(command):
     """The package has its own lists, because the library does not parse a command line."""
     listed = dict(re.findall(r"^ +(?:-\w, )?--([a-z-]+)(?: <(.+?)>)?", command("certify --help"), re.MULTILINE))
-    of_the_command = {"color", "help", "json", "key", "lang", "out", "quiet", "scanner", "steps", "threads"}
+    of_the_command = {"color", "help", "json", "key", "lang", "no-input", "out", "quiet", "scanner", "steps", "threads"}
     options = {name: value for name, value in listed.items() if name not in of_the_command}
     flags = {name for name, value in options.items() if value in {"", "yes|no", "ANSWER"}}
     assert flags == _options.FLAGS

@@ -2,6 +2,7 @@
 
 import csv
 import io
+import time
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Protocol, TypeAlias
 
@@ -80,9 +81,15 @@ def _from_pandas(data: Any) -> bytes:
 
 
 def _from_polars(data: Any) -> bytes:
-    frame, buffer = data.lazy().fill_nan(None).collect(), io.BytesIO()
-    # Without quotes, the only cell of a blank ballot would be an empty line.
-    frame.write_csv(buffer, null_value='""' if frame.width == 1 else "")
+    buffer = io.BytesIO()
+    try:
+        frame = data.lazy().fill_nan(None).collect()
+        # Without quotes, the only cell of a blank ballot would be an empty line.
+        frame.write_csv(buffer, null_value='""' if frame.width == 1 else "")
+    except KeyboardInterrupt:
+        # Polars leaves the signal pending too. Take it here, or it would interrupt the caller's handler.
+        time.sleep(0.001)
+        raise
     return buffer.getvalue()
 
 
