@@ -10,6 +10,7 @@ mod closed_pipe;
 mod commission;
 mod commission_keys;
 mod compare;
+mod contradicted;
 mod contradictions;
 mod corrections;
 mod deputies;

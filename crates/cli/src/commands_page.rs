@@ -27,7 +27,7 @@ The language follows the locale (`LC_ALL`, `LC_MESSAGES`, `LANG`, then the Windo
 | 0 | success |
 | 1 | the answer is no: a result does not verify, two results differ, an audit does not confirm the outcome yet, a date is not lawful, somebody is not eligible |
 | 2 | the input or the command line is wrong; nothing was written |
-| 3 | the election, vote or question cannot be decided as it stands, and nothing was written; from `tally`, a row was not counted or a ranked count needs a lot |
+| 3 | the election, vote or question cannot be decided as it stands, and nothing was written; from `tally`, a blocking finding contradicts the count, as an uncounted row or a wrong total does, or a ranked count needs a lot |
 | 4 | everything was written, but the output could not be printed |
 
 A closed pipe, as in `saylau verify result | head -1`, ends the output but does not change the exit code.

@@ -12,7 +12,7 @@ use saylau_sources::error::{Error as InputError, ErrorKind as InputErrorKind};
 use saylau_tally::text::{Language, visible_lines};
 
 use crate::election_folder::TOML;
-use crate::{Decided, Finding, Question, Reading};
+use crate::{Decided, Finding, Question, Reading, contradicts_count};
 
 /// An error that occurred while counting, certifying, writing or verifying an election.
 ///
@@ -114,13 +114,13 @@ impl Error {
         error
     }
 
-    /// Returns the error for sums from which rows are missing.
-    pub(crate) fn unread_rows(Loaded { findings, acceptances, election, .. }: &Loaded) -> Self {
-        let findings = Finding::collect_sorted(findings, acceptances, election);
+    /// Returns the error for a count that its findings contradict.
+    pub(crate) fn contradicted(loaded: &Loaded) -> Self {
+        let findings = Finding::collect_sorted(&loaded.findings, &loaded.acceptances, &loaded.election);
+        let is_cause = |finding: &&Finding| finding.count_finding().is_some_and(|own| contradicts_count(own, loaded));
         let text = |language| {
             let line = |finding: &Finding| format!("{} {}", finding.text_with_place(language), finding.help(language));
-            let blocking = findings.iter().filter(|finding| finding.is_blocking());
-            blocking.take(MAX_LISTED).map(line).collect::<Vec<_>>().join("\n")
+            findings.iter().filter(is_cause).take(MAX_LISTED).map(line).collect::<Vec<_>>().join("\n")
         };
         let mut error = Self::from(Message::in_each_language(text));
         (error.0.is_undecided, error.0.findings) = (true, findings);

@@ -10,6 +10,7 @@
 mod amend;
 mod chamber;
 mod contests;
+mod contradicted;
 mod counted;
 mod decided;
 mod election;
@@ -41,6 +42,7 @@ mod what_if;
 
 pub use self::amend::lapsed::lapse_warning;
 pub use self::chamber::{Chamber, Deputy, Race};
+pub use self::contradicted::{contradicts_count, has_unread_rows, is_contradicted};
 pub use self::counted::Counted;
 pub use self::decided::{Decided, find_edition};
 pub use self::election::Election;
@@ -60,7 +62,7 @@ pub use self::question::{Answer, Question};
 pub use self::reading::{Column, Reading};
 pub use self::result::{ElectionResult, Written};
 pub use self::side_tables::members::Members;
-pub use self::tally::{Tally, has_unread_rows};
+pub use self::tally::Tally;
 pub use self::verify::{ChangedFiles, Verification, recount, verify, verify_with_inputs};
 pub use crate::options::request::Purpose;
 pub use crate::options::typed::ControlFigure;

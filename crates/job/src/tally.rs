@@ -1,6 +1,5 @@
 //! Counts an election, and decides it if it has a rule, without writing a result.
 
-use std::collections::BTreeSet;
 use std::fmt;
 use std::path::Path;
 
@@ -8,14 +7,13 @@ use saylau_i18n::message::msg;
 use saylau_ingest::{Digests, Loaded};
 use saylau_report::{Documents, Grouping, Table, outcome_table, who_won};
 use saylau_tally::Kind;
-use saylau_tally::finding::{Code, Severity};
 use saylau_tally::text::Language;
 
 use crate::groups::table_by;
 use crate::options::request::Decisions;
 use crate::paths::is_election_folder;
 use crate::validate::{check_duplicate_ballots, require_complete, require_rule_and_date};
-use crate::{Decided, Election, Error, Finding, Plan, Purpose};
+use crate::{Decided, Election, Error, Finding, Plan, Purpose, is_contradicted};
 
 /// The count of an election and, if it has a rule, its outcome. Unlike an [`ElectionResult`](crate::ElectionResult), it
 /// has no files and cannot be verified.
@@ -32,7 +30,8 @@ impl Election {
     /// # Errors
     ///
     /// Returns an error if an option is invalid, an input cannot be read or is ambiguous, or the law cannot be applied
-    /// to the count. Without a rule, a row that cannot be counted is an error too.
+    /// to the count. A count that a blocking finding contradicts, such as a row that cannot be counted or a total
+    /// that is not the sum of its rows, is an [undecided](Error::is_undecided) error. Missing stations are no error.
     pub fn tally(&self) -> Result<Tally, Error> {
         let wants_outcome = self.wants_outcome(false)?;
         let (purpose, digests) =
@@ -40,8 +39,8 @@ impl Election {
         let mut plan = self.plan(purpose, digests)?;
         let loaded = plan.take_count()?;
         check_duplicate_ballots(&loaded)?;
-        if !wants_outcome && has_unread_rows(&loaded) {
-            return Err(Error::unread_rows(&loaded));
+        if is_contradicted(&loaded) {
+            return Err(Error::contradicted(&loaded));
         }
         let documents = wants_outcome.then(|| self.decide_unsaved(&plan, loaded.clone())).transpose()?;
         Ok(Tally { election: self.clone(), plan, loaded, documents })
@@ -92,18 +91,6 @@ impl Election {
         let certification = decided.certification(provisional)?.with_merging(self.settings.merges_small());
         Ok(Documents::of(&certification)?.taken_as_complete())
     }
-}
-
-/// Returns `true` if a row could not be counted and nobody has accepted that, so the sums may be wrong.
-pub fn has_unread_rows(loaded: &Loaded) -> bool {
-    let uncounted: BTreeSet<_> = loaded.set_aside.iter().map(|row| (&row.place.file, row.place.line)).collect();
-    loaded.findings.iter().any(|finding| {
-        // A station that has not reported is shown as missing instead.
-        finding.severity == Severity::Blocking
-            && finding.code != Code::ProtocolWithoutFigures
-            && finding.place.as_ref().is_some_and(|place| uncounted.contains(&(&place.file, place.line)))
-            && !loaded.acceptances.iter().any(|acceptance| acceptance.covers(finding))
-    })
 }
 
 impl Tally {

@@ -11,7 +11,7 @@ use saylau_i18n::message::{Message, msg};
 use saylau_i18n::{Words, numbers, tr};
 use saylau_ingest::{Digests, Loaded};
 use saylau_job::validate::{check_duplicate_ballots, require_second_date};
-use saylau_job::{Plan, Purpose, Question, Reading, has_unread_rows};
+use saylau_job::{Plan, Purpose, Question, Reading, contradicts_count, has_unread_rows, is_contradicted};
 use saylau_record::record::Record;
 use saylau_record::tables::cell::escape;
 use saylau_report::{
@@ -119,14 +119,13 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
         MessageFormat::Json => print_row_findings(&loaded.findings, &loaded.set_aside, words.language(), format)?,
     }
     let decided = decided?;
-    let has_unread_rows = has_unread_rows(&loaded);
     // With a rule, the outcome says what is missing from the figures.
-    if has_unread_rows && decided.is_none() {
+    if decided.is_none() && has_unread_rows(&loaded) {
         return Ok(Exit::Undecided);
     }
     let summaries = decided.as_ref().map_or_default(|decided| rctab_summaries(decided.record()));
     // An unfinished ranked count has no summary.
-    let exit = if has_unread_rows || summaries.contains(&None) { Exit::Undecided } else { Exit::Success };
+    let exit = Exit::undecided_if(is_contradicted(&loaded) || summaries.contains(&None));
     let record = decided.as_ref().map(Documents::record);
     let grouping =
         Grouping { loaded: &loaded, by, groups: &loaded.groups, record, merges_small: outcome.secrecy.merges_small() };
@@ -230,9 +229,10 @@ pub(crate) fn print_input_report(plan: &Plan, loaded: &Loaded, decided: bool, wo
         Severity::Note => finding.code == Code::ColumnsUnused && !may_be_votes,
         Severity::Warning | Severity::Blocking => !finding.is_caused_by(findings.iter()),
     };
-    let warnings: Vec<_> = messages.iter().filter(|message| is_warning(message.finding)).collect();
+    let mut warnings: Vec<_> = messages.iter().filter(|message| is_warning(message.finding)).collect();
+    // The reasons for the exit code must not be among those that are left out.
+    warnings.sort_by_cached_key(|message| !contradicts_count(message.finding, loaded));
     let uncounted: BTreeSet<&Place> = set_aside.iter().map(|row| &row.place).collect();
-    let is_stopped = decided || has_unread_rows(loaded);
     for FindingMessage { finding, message, .. } in warnings.iter().take(MAX_LISTED) {
         let place = finding.place.as_ref();
         let message = match place.filter(|place| uncounted.contains(place)) {
@@ -240,7 +240,7 @@ pub(crate) fn print_input_report(plan: &Plan, loaded: &Loaded, decided: bool, wo
             None => message.clone(),
         };
         let place = place.map(|place| format!("{}:{}: ", place.file, place.line));
-        let is_error = finding.severity == Severity::Blocking && is_stopped;
+        let is_error = contradicts_count(finding, loaded) || (decided && finding.severity == Severity::Blocking);
         let severity = if is_error { tr!(words, "severity-error") } else { tr!(words, "severity-warning") };
         let code = finding.check().unwrap_or(&finding.code);
         writeln!(err, "{severity}[{code}]: {}{}", sanitise(&place.unwrap_or_default()), sanitise(&message))?;
