@@ -24,6 +24,13 @@ fn main() -> Result<()> {
     let out = PathBuf::from(env::var("OUT_DIR")?);
     let catalogues = LANGUAGES.iter().map(|language| read(language)).collect::<Result<Vec<_>>>()?;
     let english = &catalogues[2];
+    for (key, message) in english {
+        let replaced =
+            key.strip_prefix("supposed-").map(|key| english.get(key).map(|replaced| &replaced.variables[""]));
+        if replaced.is_some_and(|variables| variables != Some(&message.variables[""])) {
+            return Err(format!("`{key}` replaces no message with the same variables").into());
+        }
+    }
     let mut offsets = Vec::new();
     for (language, catalogue) in LANGUAGES.iter().zip(&catalogues) {
         println!("cargo::rerun-if-changed={language}");

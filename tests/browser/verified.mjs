@@ -111,11 +111,12 @@ export async function verified({ page, work, saylau, expect, same, until, quiet,
   same(await page.value("document.activeElement.id"), "root", "the field keeps the focus");
   await picture(page, "verify-another-checksum");
   saylau("protocol", out, "--out", join(work, "protocol.html"));
-  for (const labelled of [/SHA-256 [0-9a-f]{64}/.exec(readFileSync(join(work, "protocol.html"), "utf8"))[0], `SHA-256 record.json  ${digest}`]) {
+  const printed = [`${digest}  record.json`, `${digest} *my result/record.json\n`, `\\${digest}  a\\\\b/record.json`, `SHA256 (record.json) = ${digest}`];
+  for (const labelled of [/SHA-256 [0-9a-f]{64}/.exec(readFileSync(join(work, "protocol.html"), "utf8"))[0], `SHA-256 record.json  ${digest}`, ...printed]) {
     await enter(labelled);
     same(await tone(), "good", labelled);
   }
-  for (const [part, reason] of [[digest.slice(0, 63), "incomplete"], [`SHA-256 ${digest.slice(0, 8)}…`, "incomplete"], [roots[0].sha256.slice(0, 16), "incomplete"], [other.slice(0, 16), "other"]]) {
+  for (const [part, reason] of [[digest.slice(0, 63), "incomplete"], [`SHA-256 ${digest.slice(0, 8)}…`, "incomplete"], [roots[0].sha256.slice(0, 16), "incomplete"], [other.slice(0, 16), "other"], [`${other}  record.json`, "other"], [`${digest}  ${other}`, "other"]]) {
     await enter(part);
     same([await tone(), (await said()).failed], ["bad", [words.reasons[`checksum-${reason}`]]], part);
   }
@@ -143,6 +144,48 @@ export async function verified({ page, work, saylau, expect, same, until, quiet,
     expect((await said()).says.includes("Otan — 7"), "the outcome of the record is shown");
   }
   await picture(page, "verify-forged-report");
+
+  // The whole Majilis, in whose report two parties have changed places. The seats are the official ones.
+  const majilis = join(work, "majilis"), seats = "Seats by party: Otan — 42; AIST — 11; Asar — 4";
+  same(saylau("certify", "fixtures/history/parliament-2004", "--out", majilis).status, 0, "the Majilis is certified");
+  const genuine = await drop(majilis);
+  same([await tone(), genuine.failed], ["good", []], "the report of the Majilis");
+  const outcomes = JSON.parse(readFileSync(join(majilis, "record.json"), "utf8")).results.flatMap(({ determinations }) => determinations);
+  same(await page.value("document.querySelectorAll('#summary .box > div > p').length"), 1 + outcomes.length, "the verdict has the seats and every outcome");
+  expect(genuine.summary.includes(seats) && genuine.summary.includes("Otan — 7"), `the verdict has the seats: ${genuine.summary.slice(0, 400)}`);
+  const passed = await page.value("[...document.querySelectorAll('ol.checks > li.good')].map(li => li.textContent).join()");
+  expect(!passed.includes("report.html"), "the report is not among the checks that passed");
+  same(await violations(), [], "verify.html with many outcomes: axe-core");
+  await picture(page, "verify-majilis");
+  /** @param {string} markup */
+  const swap = markup => markup.replace(/Otan|Asar/g, party => (party === "Otan" ? "Asar" : "Otan"));
+  /** Drops a copy of a result with another report, and checksums to match. @param {string} result @param {(report: string) => string} forge */
+  const dropForged = (result, forge) => {
+    const before = readFileSync(join(result, "report.html"), "utf8"), after = forge(before);
+    const list = readFileSync(join(result, "outputs.sha256"), "utf8").replace(...[before, after].map(markup => Saylau.sha256(Buffer.from(markup))));
+    return drop(write(join(work, "forged"), new Map([...filesOf(result), ["report.html", after], ["outputs.sha256", list]])));
+  };
+  const places = { everywhere: /^[^]*$/g, headline: /<h1>.*<\/h1>/g, seats: /<ul class="parties">.*<\/ul>/g, votes: /<span class="name">.*/g };
+  for (const [name, place] of Object.entries(places)) {
+    const found = await dropForged(majilis, markup => markup.replace(place, swap));
+    same([await tone(), found.failed], ["bad", [words.reasons.report]], `Otan and Asar swapped: ${name}`);
+    expect(found.says.includes(seats), "the seats of the record are shown");
+  }
+  const loser = readFileSync(join(majilis, "outcome.csv"), "utf8").split("\n").find(row => row.endsWith(",not-elected,0")).split(",")[3];
+  same((await dropForged(majilis, markup => markup.replace(/(<ul class="elected">[^]*<li><b>)[^<]*(<\/b> <small>)/, `$1${loser}$2`))).failed, [words.reasons.report], "a loser among the elected");
+
+  // A what-if passes every check, and is no result.
+  const whatIf = join(work, "majilis-what-if");
+  same(saylau("certify", "fixtures/history/parliament-2004", "--threshold", "3", "--out", whatIf).status, 0, "a what-if is calculated");
+  const supposed = await drop(whatIf);
+  same([await tone(), supposed.verdict, supposed.failed], ["open", words.verdict.whatIf, []], "the verdict on a what-if");
+  expect(supposed.summary.includes("would win") && !/elected/i.test(supposed.summary), `a what-if elects nobody: ${supposed.summary.slice(0, 400)}`);
+  await picture(page, "verify-what-if");
+  same((await dropForged(whatIf, markup => markup.replace(/state now">[^<]*/g, 'state final">Final count'))).failed, [words.reasons.report], "a what-if that calls itself final");
+  for (const language of Saylau.LANGUAGES) {
+    await page.go(`${pathToFileURL(join(whatIf, "report.html")).href}#${language}`);
+    expect((await page.value("document.title")).startsWith(Saylau.WORDS[language].status["what-if"]), `the title of a what-if in ${language}`);
+  }
 
   // One thing wrong.
   const changes = CHANGES.filter(change => MOVED.includes(change.name));

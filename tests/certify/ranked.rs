@@ -135,6 +135,7 @@ fn duplicate_ballot_transfers_no_vote() {
     let run = folder.run(&format!("tally @cvr.csv {RUNOFF} --format rctab"));
     let summary: serde_json::Value = serde_json::from_str(&run.stdout).unwrap();
     assert_eq!((run.code, &summary["results"][1]["tally"]), (Some(3), &json!({ "Ash": "10", "Birch": "11" })));
+    assert!(!run.stdout.contains("elected"), "{}", run.stdout);
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Tests signing, verifying and auditing a result.
 
 mod audit;
-mod released;
+pub(crate) mod released;
 mod secrecy;
 mod signatures;
 mod untrusted;

@@ -16,7 +16,7 @@ use crate::program::{Run, fixtures, saylau, saylau_in};
 
 /// Copies `part` of `fixtures/released/`, which may be `""` for all of it. Each result gets the `verify.html` of its
 /// release.
-pub(super) fn released(part: &str) -> TempDir {
+pub(crate) fn released(part: &str) -> TempDir {
     let folder = tempfile::tempdir().unwrap();
     copy(&fixtures().join("released").join(part), &folder.path().join(part));
     for record in

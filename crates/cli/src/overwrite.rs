@@ -1,12 +1,14 @@
 //! Overwrite protection. A command only replaces an earlier file of the same kind, so that a mistyped name cannot
-//! destroy ballots.
+//! destroy ballots, and writes into no result, which would then fail to verify.
 
 use std::fs::File;
 use std::io::Read;
-use std::path::Path;
+use std::path::{Component, Path, PathBuf};
 
 use saylau_i18n::message::msg;
 use saylau_job::paths::io_error;
+use saylau_record::bundle::OUTPUTS;
+use saylau_record::signing::signatures;
 
 use crate::commands::bench::sample::CHOICES;
 use crate::exit::Failure;
@@ -25,13 +27,17 @@ pub(crate) enum OutputKind {
 const MAX_SNIFF_BYTES: u64 = 32 << 20;
 
 impl OutputKind {
-    /// Returns an error if `path` is a non-empty file of any other kind.
+    /// Returns an error if `path` is inside a result, or is a non-empty file of any other kind.
     pub(crate) fn check_overwrite(self, path: &Path) -> Result<(), Failure> {
-        if !path.metadata().is_ok_and(|metadata| metadata.is_file() && metadata.len() > 0) {
+        let target = resolve(path);
+        if let Some(result) = enclosing_result(&target) {
+            return Err(msg!("file-inside-result", path = path.display(), result = result.display()).into());
+        }
+        if !target.metadata().is_ok_and(|metadata| metadata.is_file() && metadata.len() > 0) {
             return Ok(());
         }
         let mut bytes = Vec::new();
-        File::open(path)
+        File::open(&target)
             .and_then(|file| file.take(MAX_SNIFF_BYTES).read_to_end(&mut bytes))
             .map_err(|error| io_error(&msg!("verb-read"), path, &error))?;
         if self.matches(&String::from_utf8_lossy(&bytes)) {
@@ -53,6 +59,30 @@ impl OutputKind {
             }
         }
     }
+}
+
+/// Returns the file that `path` names once its missing folders are created, without links and `..`.
+fn resolve(path: &Path) -> PathBuf {
+    let mut resolved = PathBuf::new();
+    for component in Path::new(".").join(path).components() {
+        if component == Component::ParentDir && !resolved.exists() {
+            resolved.pop();
+        } else {
+            resolved.push(component);
+        }
+        resolved = resolved.canonicalize().unwrap_or(resolved);
+    }
+    resolved
+}
+
+/// Returns the result of an election or a vote that has `file` among its files or its signatures.
+fn enclosing_result(file: &Path) -> Option<&Path> {
+    let is_result = |folder: &&Path| {
+        folder.join("record.json").is_file() && [OUTPUTS, "report.html"].iter().any(|name| folder.join(name).is_file())
+    };
+    let folder = file.parent()?;
+    let signed = if folder.ends_with(signatures::FOLDER) { folder.parent() } else { None };
+    [folder].into_iter().chain(signed).find(is_result)
 }
 
 /// Returns `true` if the first rows have the stations and choices that `bench` generates.

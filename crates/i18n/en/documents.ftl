@@ -40,6 +40,8 @@ outcome-leads = { $options } { $options-plural ->
    *[other] are tied with
 } the most votes. No rule is stated, so nobody is elected.
 outcome-figures = These figures cover only a part of the election and decide nothing by themselves.
+outcome-refused = “{ $options }” wins, so nobody is elected.
+refusal-wins = “{ $option }” wins a seat, which stays empty.
 outcome-not-elected = Nobody is elected.
 outcome-seats = The seats go to { $list }.
 outcome-seats-vacant = The seats go to { $list }; { $vacant } { $vacant-plural ->

@@ -54,6 +54,7 @@ ranked-eliminated = { $list } { $list-plural ->
 ranked-surplus = The surplus of { $option } is { $votes }.
 ranked-transfers = Transferred: { $list }.
 ranked-nobody = inactive
+ranked-mark-refusal = keeps a seat empty from round { $round }
 ranked-mark-elected = elected in round { $round } with { $votes } { $votes-plural ->
     [one] vote
    *[other] votes

@@ -159,6 +159,7 @@ certain-voters = The missing stations have { $voters } { $voters-plural ->
    *[other] voters
 }.
 certain-elected = { $option } is elected, whatever the missing stations hold
+certain-refusal = “{ $option }” keeps a seat empty, whatever the missing stations hold
 certain-admitted = { $option } clears the threshold, whatever the missing stations hold
 certain-goes-on = { $option } is elected or in the runoff, whatever the missing stations hold
 certain-open = { $option } is still in the race

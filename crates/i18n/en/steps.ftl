@@ -16,6 +16,7 @@ step-base-ballots-summed = Percentages are of all ballots. The number in the box
         [yes] { $invalid } invalid + { $not_counted } not counted
        *[no] { $invalid } invalid
     } = { $base }.
+step-no-prevails = The seats won by “{ $options }” stay empty.
 step-nobody-took-part = Nobody took part, so there are no percentages.
 step-figure-missing = Something the law needs is not stated: { $figure }.
 

@@ -33,6 +33,7 @@ ranked-eliminated = { $list } шығарылды.
 ranked-surplus = { $option } артық дауысын береді ({ $votes }).
 ranked-transfers = Берілді: { $list }.
 ranked-nobody = ешкімге
+ranked-mark-refusal = мандат { $round }-кезеңнен бастап бос қалады
 ranked-mark-elected = { $round }-кезеңде { $votes } дауыспен сайланды
 ranked-mark-eliminated = { $round }-кезеңде { $votes } дауыспен шығарылды
 ranked-mark-last = соңғы кезеңде { $votes } дауыс

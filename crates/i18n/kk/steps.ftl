@@ -7,6 +7,7 @@ step-base-ballots-summed = Пайыз барлық бюллетеньнен ес
         [yes] { $invalid } жарамсыз + { $not_counted } есепке алынбайтын
        *[no] { $invalid } жарамсыз
     } = { $base }.
+step-no-prevails = «{ $options }» нұсқасына тиген мандаттар бос қалады.
 step-nobody-took-part = Дауыс беруге ешкім қатысқан жоқ, сондықтан пайыз есептелмейді.
 step-figure-missing = Заңға қажет мәлімет көрсетілмеген: { $figure }.
 

@@ -44,6 +44,8 @@ outcome-leads = { $options } { $options-plural ->
    *[other] набирают поровну и больше других
 }. Правило не указано, поэтому никто не избран.
 outcome-figures = Это данные только части выборов, сами по себе они ничего не решают.
+outcome-refused = Побеждает вариант «{ $options }», поэтому никто не избран.
+refusal-wins = На вариант «{ $option }» приходится мандат, который остаётся свободным.
 outcome-not-elected = Никто не избран.
 outcome-seats = Мандаты получают { $list }.
 outcome-seats-vacant = Мандаты получают { $list }; { $vacant } { $vacant-plural ->

@@ -56,6 +56,7 @@ ranked-eliminated = { $list } { $list-plural ->
 ranked-surplus = { $option } передаёт излишек ({ $votes }).
 ranked-transfers = Передано: { $list }.
 ranked-nobody = никому
+ranked-mark-refusal = мандат остаётся свободным с раунда { $round }
 ranked-mark-elected = мандат в раунде { $round }, { $votes } { $votes-plural ->
     [one] голос
     [few] голоса

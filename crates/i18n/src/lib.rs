@@ -79,18 +79,27 @@ pub struct Words {
     language: Language,
     /// The decimal places of the weights, in whose units votes, ballots and voters are given.
     decimals: u8,
+    /// Whether outcomes are worded as those of a what-if.
+    is_what_if: bool,
 }
 
 impl Words {
     /// Returns the messages of `language`.
     pub fn new(language: Language) -> Self {
-        Self { language, decimals: 0 }
+        Self { language, decimals: 0, is_what_if: false }
     }
 
     /// Returns these messages for ballots whose weights have this many decimal places.
     #[must_use]
     pub fn with_decimals(self, decimals: u8) -> Self {
         Self { decimals, ..self }
+    }
+
+    /// Returns these messages for a what-if, or for a result. In a what-if, the message `supposed-KEY` of `what-if.ftl`
+    /// replaces `KEY`, so that every document says who would win, and none who is elected.
+    #[must_use]
+    pub fn for_what_if(self, is_what_if: bool) -> Self {
+        Self { is_what_if, ..self }
     }
 
     /// Returns the decimal places of the weights.
@@ -189,6 +198,9 @@ impl Words {
     }
 
     fn render(&self, key: Key, attribute: Option<&str>, values: &Values) -> Option<String> {
+        let conditional =
+            if self.is_what_if && attribute.is_none() { Key::find(&format!("supposed-{}", key.name())) } else { None };
+        let key = conditional.unwrap_or(key);
         let arguments: FluentArgs = values.0.iter().map(|(name, value)| (name.as_str(), value.as_str())).collect();
         let text = key.format(self.language, attribute, &arguments)?;
         Some(with_one_stop(text.unwrap_or_else(|text| without_gaps(&text))))

@@ -1,7 +1,7 @@
 //! Formats outcomes, steps and comparisons as sentences, for both the web page and the terminal.
 
 use jiff::civil::{Date, DateTime, Time};
-use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election};
+use saylau_tally::election::{BallotOption, Constituency, Contest, ContestKind, Election, Role};
 use saylau_tally::law::{Act, Parameter};
 use saylau_tally::outcome::{
     Comparison, Determination, ListSeats, Outcome, Question, QuestionKind, Step, StepKey, Value,
@@ -90,6 +90,12 @@ impl Names<'_> {
         self.constituency.is_some_and(|constituency| constituency.options.iter().all(is_answer))
     }
 
+    /// Returns `true` for "No" or "None of the above" among candidates, which can win a seat but is never elected.
+    pub fn is_refusal(&self, id: &Id) -> bool {
+        let option = self.constituency.and_then(|constituency| constituency.option(id));
+        option.is_some_and(|option| option.role == Role::No)
+    }
+
     /// Returns message values with the names of `ids` as `options`.
     pub fn option_values(&self, ids: &[Id]) -> Values {
         Values::default().names("options", ids.iter().map(|id| self.option(id)), self.words)
@@ -113,6 +119,19 @@ pub fn outcome(determination: &Determination, names: &Names, words: &Words) -> S
     if let Some(tied) = tie(determination, names, words) {
         return tied;
     }
+    let refusals = determination.refusals();
+    if refusals.is_empty() {
+        return with_reason(determination, names, words);
+    }
+    let values = names.option_values(refusals);
+    match determination.outcome {
+        Outcome::NotElected if names.are_answers() => words.say(key!("outcome-answer"), &values),
+        Outcome::NotElected => words.say(key!("outcome-refused"), &values),
+        _ => format!("{} {}", with_reason(determination, names, words), words.say(key!("step-no-prevails"), &values)),
+    }
+}
+
+fn with_reason(determination: &Determination, names: &Names, words: &Words) -> String {
     let key = match &determination.outcome {
         Outcome::Elected { elected } if is_won_by_lot(determination) && !names.are_answers() => {
             return words.say(key!("outcome-elected-by-lot"), &names.option_values(elected));
@@ -228,7 +247,8 @@ pub fn plain_outcome(outcome: &Outcome, names: &Names, words: &Words) -> String 
 
 /// Formats the lists that won seats, largest first, each with its number of seats.
 pub fn seats(seats: &[ListSeats], names: &Names) -> String {
-    let mut won: Vec<&ListSeats> = seats.iter().filter(|list| list.seats > 0).collect();
+    let mut won: Vec<&ListSeats> =
+        seats.iter().filter(|list| list.seats > 0 && !names.is_refusal(&list.option)).collect();
     won.sort_by_key(|list| std::cmp::Reverse(list.taken()));
     let won = won.into_iter().map(|list| format!("{}\u{a0}({})", names.option(&list.option), list.taken()));
     Values::default().names("list", won, names.words).take("list")
@@ -274,8 +294,17 @@ pub fn sentence(step: &Step, words: &Words) -> String {
     words.say(&format!("step-{}", step.key), &values)
 }
 
+/// The keys of the steps that give a seat to their `option`.
+const ELECTING: [StepKey; 3] = [StepKey::ElectedWithoutVote, StepKey::MostVotesElected, StepKey::RankedElected];
+
 /// Formats a step or flag as one sentence.
 pub fn step(step: &Step, names: &Names, words: &Words) -> String {
+    if let Some(Value::Option(option)) = step.values.get("option")
+        && ELECTING.contains(&step.key)
+        && names.is_refusal(option)
+    {
+        return tr!(words, "refusal-wins", option = names.option(option));
+    }
     let missing = unregistered(step, names);
     if !missing.is_empty() {
         let values = values(step, names, words).text("missing", names.options(&missing));

@@ -67,5 +67,6 @@ pub use self::{
     count::options::Options,
     count::unstated::ballots_cast,
     count::{load, load_by_profile, load_files, load_folder, lower_commissions, source},
+    dictionary::refusals::mark_refusals,
     questions::{StoredTables, check_voters, load_groups},
 };

@@ -2,11 +2,13 @@
 
 use std::collections::BTreeMap;
 use std::mem::discriminant;
+use std::path::Path;
 
 use jiff::civil::Date;
 use saylau_i18n::message::msg;
 use saylau_record::completion::{last_round, leaves_open};
 use saylau_record::record::Record;
+use saylau_report::shell_word;
 use saylau_tally::election::{BallotOption, Constituency, ContestKind, Election};
 use saylau_tally::law::deputies::ListDeputies;
 use saylau_tally::law::{ContestResult, Edition};
@@ -33,6 +35,9 @@ pub struct Chamber {
     /// The law of the latest election that does not complete another.
     #[doc(hidden)]
     pub edition: &'static Edition,
+    /// The edition that decided any of the seats in place of the law of the day.
+    #[doc(hidden)]
+    pub other_edition: Option<String>,
 }
 
 /// The latest vote for the seats of one constituency.
@@ -109,6 +114,8 @@ impl Chamber {
         let main = records.iter().rfind(|(record, _)| record.completes.is_none()).or(records.first());
         let edition = main.and_then(|(record, _)| record.edition.law());
         let mut chamber = Self::empty(edition.ok_or_else(|| msg!("no-results-given"))?);
+        let under_other = records.iter().find(|(record, _)| record.is_under_other_edition());
+        chamber.other_edition = under_other.map(|(record, _)| record.edition.name.clone());
         for (index, (record, name)) in records.iter().enumerate() {
             let races = chamber.races_of(index, &record.election, &record.results, &record.deputies);
             if record.completes.is_some() {
@@ -153,7 +160,7 @@ impl Chamber {
     }
 
     fn empty(edition: &'static Edition) -> Self {
-        Self { races: Vec::new(), parties: BTreeMap::new(), regions: Vec::new(), edition }
+        Self { races: Vec::new(), parties: BTreeMap::new(), regions: Vec::new(), edition, other_edition: None }
     }
 
     /// Returns the races of the result with this `index`, and records the names of its parties.
@@ -265,15 +272,27 @@ impl Chamber {
         Ok(())
     }
 
-    /// Returns the chamber of one counted election.
+    /// Returns the chamber of the election that was counted in `folder`.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if stations are missing, a finding blocks, or only a part of the election is counted.
     #[doc(hidden)]
-    pub fn from_decided(decided: &Decided) -> Self {
+    pub fn from_decided(decided: &Decided, folder: &Path) -> Result<Self, Error> {
+        if decided.certification(false)?.pending().is_some() {
+            return Err(msg!("count-not-finished", folder = shell_word(folder)).into());
+        }
+        if decided.election().part.is_some() {
+            return Err(msg!("input-not-final", name = folder.display()).into());
+        }
         let (election, results, edition) = (decided.election(), decided.results(), decided.edition());
         let lists = ListDeputies::all(election, edition, results, &decided.loaded.lists);
         let mut chamber = Self::empty(edition);
         chamber.races = chamber.races_of(0, election, results, &lists);
         chamber.regions = election.regions.iter().map(|region| region.id.clone()).collect();
-        chamber
+        let is_of_the_day = Edition::on(election.date).is_some_and(|in_force| in_force.name() == edition.name());
+        chamber.other_edition = (!is_of_the_day).then(|| edition.name().to_owned());
+        Ok(chamber)
     }
 }
 

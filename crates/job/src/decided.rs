@@ -5,7 +5,7 @@ use std::path::Path;
 
 use saylau_i18n::message::{Message, msg};
 use saylau_i18n::render_law_error;
-use saylau_ingest::Loaded;
+use saylau_ingest::{Loaded, mark_refusals};
 use saylau_record::certification::Certification;
 use saylau_record::completion::Completed;
 use saylau_record::previous::Previous;
@@ -48,7 +48,17 @@ impl Decided {
     ///
     /// Returns an error if no edition of the law applies, the previous result is invalid, a sum overflows, or the law
     /// cannot be applied to the count.
-    pub fn from_loaded(folder: &Path, loaded: Loaded, edition: Option<&'static Edition>) -> Result<Self, Error> {
+    pub fn from_loaded(folder: &Path, mut loaded: Loaded, edition: Option<&'static Edition>) -> Result<Self, Error> {
+        mark_refusals(&mut loaded.election);
+        Self::with_given_roles(folder, loaded, edition)
+    }
+
+    /// Like [`from_loaded`](Self::from_loaded), but does not look for "No" among the candidates.
+    pub(crate) fn with_given_roles(
+        folder: &Path,
+        loaded: Loaded,
+        edition: Option<&'static Edition>,
+    ) -> Result<Self, Error> {
         let edition = edition.map(|edition| edition.for_day(loaded.election.date));
         let edition = edition.or(loaded.edition()).ok_or_else(|| no_edition_error(&loaded.election))?;
         let previous = loaded.previous.as_ref().map(|(path, bytes)| {

@@ -1,6 +1,7 @@
 //! Ballot papers, vote totals and outcomes for each constituency.
 
 use saylau_record::record::Record;
+use saylau_record::state::{Pending, State};
 use saylau_tally::Verdict;
 use saylau_tally::count::ContestSums;
 use saylau_tally::election::{Constituency, Contest};
@@ -68,26 +69,32 @@ pub struct Outcome {
     decided: Decided,
     /// The list ID and name of each deputy elected from a party list.
     deputies: Vec<(Id, String)>,
+    reservation: Option<&'static str>,
 }
 
-/// Serialises the `contest`, `constituency`, `votes`, `verdict` and `deputies`, with English names.
+/// Serialises the `contest`, `constituency`, `votes`, `verdict` and `deputies`, with English names, and the
+/// [`reservation`](Outcome::reservation) if there is one.
 impl Serialize for Outcome {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let language = Language::English;
         let deputies = self.deputies.iter().map(|(list, name)| (self.paper.name(list, language), name));
-        let mut outcome = serializer.serialize_struct("Outcome", 5)?;
+        let mut outcome = serializer.serialize_struct("Outcome", 5 + usize::from(self.reservation.is_some()))?;
         outcome.serialize_field("contest", self.paper.contest())?;
         outcome.serialize_field("constituency", self.paper.constituency())?;
         outcome.serialize_field("votes", &self.paper.votes(language))?;
         outcome.serialize_field("verdict", &self.verdict(language))?;
         outcome.serialize_field("deputies", &deputies.collect::<Vec<_>>())?;
+        if let Some(reservation) = self.reservation {
+            outcome.serialize_field("reservation", reservation)?;
+        }
         outcome.end()
     }
 }
 
 impl Outcome {
     pub(crate) fn from_record(record: &Record) -> Vec<Self> {
-        let mut outcomes = Vec::new();
+        let (mut outcomes, pending) = (Vec::new(), record.pending());
+        let what_if = record.is_what_if().then(|| State::WhatIf.name());
         for (contest, result) in record.election.contests.iter().zip(&record.results) {
             let sums = record.sums.iter().find(|sums| sums.contest == contest.id);
             outcomes.extend(result.determinations.iter().filter_map(|determination| {
@@ -100,7 +107,8 @@ impl Outcome {
                     let named = deputies.into_iter().flat_map(|deputies| &deputies.named);
                     list_deputies.extend(named.map(|deputy| (list.clone(), deputy.name.clone())));
                 }
-                Some(Self { paper, decided: determination.outcome.clone(), deputies: list_deputies })
+                let reservation = what_if.or_else(|| pending(contest, &determination.constituency).map(Pending::name));
+                Some(Self { paper, decided: determination.outcome.clone(), deputies: list_deputies, reservation })
             }));
         }
         outcomes
@@ -109,6 +117,12 @@ impl Outcome {
     /// Returns the ballot paper, which identifies the contest and constituency and contains the votes.
     pub fn ballot_paper(&self) -> &BallotPaper {
         &self.paper
+    }
+
+    /// Returns why this is not an outcome of the election: `what-if`, or `counting` or `undecided` in a provisional
+    /// result. The other methods then tell what the figures would give.
+    pub fn reservation(&self) -> Option<&'static str> {
+        self.reservation
     }
 
     /// Returns the kind of outcome as it appears in `record.json`, such as `elected`, `runoff`, `seats`, `adopted`,

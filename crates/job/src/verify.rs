@@ -3,7 +3,7 @@
 use saylau_i18n::message::msg;
 use saylau_ingest::{Digests, Options, load_folder};
 use saylau_record::record::Record;
-use saylau_record::release::former_release;
+use saylau_record::release::{former_release, is_later};
 use saylau_report::{Unverified, render_verification};
 use saylau_sources::input::InputPath;
 use saylau_tally::text::{Language, visible};
@@ -158,7 +158,10 @@ fn decide_for_record(record: &Record, folder: &InputPath, options: &Options) -> 
         let loaded = load_folder(folder, &saylau_ingest::Files::new(Digests::Compute), options);
         (loaded.map_err(|error| error.in_folder(folder))?, ChangedFiles::default())
     };
-    let decided = Decided::from_loaded(folder, suppose_as(record, loaded), edition)?;
+    // Up to 0.8.0, "No" could be elected like a candidate.
+    let decide =
+        if is_later("saylau 0.9.0", &record.program) { Decided::with_given_roles } else { Decided::from_loaded };
+    let decided = decide(folder, suppose_as(record, loaded), edition)?;
     // If the stations cannot be held, the comparison with the record reports it.
     let held = &record.secrecy.held;
     let holding = if held.is_empty() { None } else { decided.holding(folder, held) };

@@ -312,9 +312,10 @@ fn check_option(
 ) -> Result<(), Error> {
     let id = format.id.get_ref();
     let is_answer = matches!(format.role, Role::Yes | Role::No);
-    let may_repeat = matches!(format.role, Role::Contender | Role::Withdrawn | Role::WriteIn);
+    let may_repeat = matches!(format.role, Role::Contender | Role::Withdrawn | Role::WriteIn)
+        || (format.role == Role::No && !kind.is_question());
     let message = match (kind.is_question(), is_answer) {
-        (false, true) => msg!("answer-without-question", id),
+        (false, true) if format.role == Role::Yes => msg!("answer-without-question", id),
         (true, false) => msg!("answer-role-missing", id),
         _ if !may_repeat && before.iter().any(|other| other.role == format.role) => msg!("option-role-duplicate", id),
         _ if format.registered == Some(0) => msg!("registration-zero", id),

@@ -50,6 +50,9 @@ pub struct ComparedResult {
     pub record_sha256: String,
     /// The status of the result.
     pub state: State,
+    /// Whether the result is a what-if, whatever its state.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub what_if: bool,
     /// The edition of the law.
     pub edition: String,
     /// The digest of the record that this result claims to replace.
@@ -193,6 +196,7 @@ impl LoadedResult {
         ComparedResult {
             record_sha256: self.sha256.clone(),
             state: State::new(&self.record, Some(&self.signatures)),
+            what_if: self.record.is_what_if(),
             edition: self.record.edition.name.clone(),
             replaces: self.record.replaces.clone(),
         }

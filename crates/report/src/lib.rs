@@ -106,5 +106,6 @@ pub use self::{
     view::abstentions::Abstentions,
     view::live_count::{Race, RaceLine, Rest, races},
     view::minutes::minutes,
+    view::status::status_banner,
     vote_record::{Vote, VoteDigests, VoteDocuments, VoteRecord},
 };

@@ -6,9 +6,9 @@ use std::cmp::Reverse;
 use std::collections::BTreeSet;
 
 use saylau_record::record::Record;
-use saylau_record::release::former_release;
+use saylau_record::release::is_later;
+use saylau_record::state::Pending;
 use saylau_tally::election::{BallotOption, Constituency, Contest, Election, Party, Role, Round};
-use saylau_tally::finding::Severity;
 use saylau_tally::outcome::{Determination, ListSeats, Outcome};
 use saylau_tally::rules::ranked::Method;
 use saylau_tally::text::Language;
@@ -24,6 +24,11 @@ pub(crate) const FILE: &str = "outcome.csv";
 
 /// The status of a candidate or list that has won a seat.
 pub(crate) const ELECTED: &str = "elected";
+
+const NOT_ELECTED: &str = "not-elected";
+
+/// The status of the answer "no", even if it has won.
+const AGAINST: &str = "against";
 
 /// The result of one option in one round.
 pub(crate) struct OutcomeRow<'r> {
@@ -41,6 +46,25 @@ pub(crate) struct OutcomeRow<'r> {
 
 /// Returns the rows of `outcome.csv`.
 pub fn outcome_table(record: &Record) -> Table {
+    table(record, record.is_what_if())
+}
+
+/// Returns the rows of `outcome.csv` as the release of `record` wrote them. Release 0.8.0 did not mark a what-if.
+pub(crate) fn stored_outcome_table(record: &Record) -> Table {
+    table(record, record.is_what_if() && !is_later("saylau 0.9.0", &record.program))
+}
+
+/// Returns the status that a what-if has in place of `status`. No row of it can be taken for one of a result.
+fn what_if_status(status: &str) -> String {
+    let status = match status {
+        ELECTED => "would-win",
+        NOT_ELECTED => "would-not-win",
+        other => other,
+    };
+    format!("what-if-{status}")
+}
+
+fn table(record: &Record, is_what_if: bool) -> Table {
     let mut table =
         Table::new(None, &["contest", "constituency", "round", "name", "party", "votes", "percent", "status", "seats"]);
     for (contest, paper, rows) in rows_by_paper(record) {
@@ -55,7 +79,7 @@ pub fn outcome_table(record: &Record) -> Table {
                 party.map_or("", |name| name.get(Language::English)).into(),
                 votes.map(|votes| method.map_or(votes.into(), |method| method.votes(votes))).into(),
                 Cell::percent(votes, Some(base)),
-                status.into(),
+                if is_what_if { what_if_status(status).as_str().into() } else { status.into() },
                 Cell::units(seats, 0),
             ]);
         }
@@ -76,20 +100,10 @@ pub(crate) fn party<'e>(
 
 /// Returns each ballot paper with its rows, ordered by round and then by decreasing votes.
 pub(crate) fn rows_by_paper(record: &Record) -> impl Iterator<Item = (&Contest, &Constituency, Vec<OutcomeRow<'_>>)> {
-    let (contests, (blocking, accepted)) =
-        (&record.election.contests, record.findings.count_severity(Severity::Blocking));
-    // Missing stations are blocking findings too, but they affect only their own constituencies.
-    let is_in_doubt = accepted < blocking && !record.lacks_stations();
-    // The table of an earlier release has outcomes wherever no station was known to be missing.
-    let is_former = former_release(&record.program).is_some();
-    contests.iter().zip(&record.results).zip(&record.sums).flat_map(move |((contest, result), sums)| {
+    let pending = record.pending();
+    record.election.contests.iter().zip(&record.results).zip(&record.sums).flat_map(move |((contest, result), sums)| {
         contest.constituencies.iter().zip(&result.determinations).map(move |(paper, determination)| {
-            let is_counting = if is_former {
-                record.may_lack_stations(contest, &paper.id)
-            } else {
-                record.progress_in(&contest.id, &paper.id).is_some()
-            };
-            let pending = if is_counting { Some("counting") } else { is_in_doubt.then_some("undecided") };
+            let pending = pending(contest, &paper.id).map(Pending::name);
             let has_rounds = !determination.rounds.is_empty() && determination.outcome != Outcome::NotValid;
             let mut rows = if has_rounds && pending.is_none() {
                 ranked_rows(contest, paper, determination)
@@ -131,7 +145,7 @@ fn option_status(option: &BallotOption, outcome: &Outcome, lists: &ListResults) 
         (Outcome::Figures, _) => ("partial", None),
         (Outcome::Leads { leading }, _) if leading.contains(id) => ("most-votes", None),
         (Outcome::NotValid, _) | (_, Role::Yes) => (outcome.name(), None),
-        (_, Role::No) => ("against", None),
+        (_, Role::No) => (AGAINST, None),
         (_, Role::AgainstAll) => ("against-all", None),
         (_, Role::WriteIn) => ("write-in", None),
         (_, Role::Withdrawn) => ("withdrawn", None),
@@ -140,7 +154,7 @@ fn option_status(option: &BallotOption, outcome: &Outcome, lists: &ListResults) 
         (Outcome::Elected { elected }, _) if elected.contains(id) => (ELECTED, Some(1)),
         _ => match lists.seats(id).map_or(0, ListSeats::taken) {
             0 if lists.list_threshold(id).is_some_and(|comparison| !comparison.met) => ("below-threshold", Some(0)),
-            0 => ("not-elected", Some(0)),
+            0 => (NOT_ELECTED, Some(0)),
             seats => (ELECTED, Some(seats)),
         },
     }
@@ -155,11 +169,12 @@ fn ranked_rows<'r>(contest: &Contest, paper: &'r Constituency, determination: &D
         for option in paper.options.iter().filter(|option| !elected.contains(&option.id)) {
             let Some(&votes) = counted.votes.get(&option.id) else { continue };
             let (status, seats) = match determination.outcome {
+                _ if counted.elected.contains(&option.id) && option.role == Role::No => (AGAINST, None),
                 _ if counted.elected.contains(&option.id) => (ELECTED, Some(1)),
                 _ if counted.eliminated.contains(&option.id) => ("eliminated", Some(0)),
                 _ if round < determination.rounds.len() => ("continuing", Some(0)),
                 Outcome::Unresolved { .. } => ("undecided", None),
-                _ => ("not-elected", Some(0)),
+                _ => (NOT_ELECTED, Some(0)),
             };
             rows.push(OutcomeRow { option, is_list: false, round, votes: Some(votes), method, base, status, seats });
         }

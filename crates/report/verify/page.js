@@ -7,6 +7,8 @@
   const [schema, voteSchema] = ["schema", "vote-schema"].map(id => JSON.parse(at(id).textContent));
   /** How long typing must pause before the files are checked against the new checksum, in milliseconds. */
   const TYPING_PAUSE = 300;
+  /** The most outcomes of a contest that are shown without a frame to scroll in. */
+  const MAX_UNFRAMED = 6;
   let language = "kk", shown = null;
   /** @type {Promise<Map<string, Uint8Array> | null> | null} The files given last; they resolve to null if they cannot be read. */
   let given = null;
@@ -46,6 +48,13 @@
     return make("li", tone, make("span", "state", told.state), right);
   }
 
+  /** Returns the outcomes of a contest, in a frame that scrolls if they are many. @param {{ title: string, lines: string[] }} contest */
+  function contestFrame({ title, lines }) {
+    const frame = make("div", "");
+    for (const line of lines) frame.append(make("p", "", line));
+    return lines.length > MAX_UNFRAMED ? Object.assign(frame, { className: "long", tabIndex: 0, role: "region", ariaLabel: title }) : frame;
+  }
+
   function summary({ checks, record, digest, notRead, milliseconds }) {
     const words = WORDS[language].page, verdict = Saylau.verdictOf(checks, record, language);
     at("verdict").textContent = verdict.title;
@@ -55,7 +64,7 @@
     const namesFigure = ({ difference: { figure, edits } }) => !!figure || edits?.length > 0;
     const failed = checks.filter(c => c.state === "failed").sort((a, b) => namesFigure(b) - namesFigure(a)).map(c => Saylau.tell(c, language, record));
     if (failed.length) box.append(make("ul", "failed", ...failed.map(told => make("li", "", ...difference(told.difference)))));
-    box.append(...verdict.lines.map(line => make("p", "", line)));
+    box.append(...verdict.outcomes.map(contestFrame), ...verdict.notes.map(line => make("p", "", line)));
     if (notRead.length) box.append(make("p", "soft", words.notRead.replace("{list}", () => notRead.join(", "))));
     if (digest) box.append(make("p", "", words.digest), make("p", "digest", digest));
     if (record?.roots) {
@@ -75,20 +84,12 @@
       at("verdict").textContent = words[shown.problem];
       for (const id of ["summary", "says", "checks", "never"]) at(id).replaceChildren();
     } else {
-      const { hasOutcomes } = summary(shown);
       const says = at("says");
       says.replaceChildren();
-      if (shown.decided && !hasOutcomes) {
-        says.append(make("h2", "", words.says));
-        if (shown.checks.some(c => c.state === "failed")) says.append(make("p", "reason", words.saysOnly));
-        for (const contest of Saylau.tellOutcomes(shown.record, language)) {
-          says.append(make("h3", "", contest.title));
-          const [first] = contest.outcomes;
-          if (first && !first.place) { says.append(make("p", "", first.text)); continue; }
-          const frame = make("div", "long", make("dl", "", ...contest.outcomes.flatMap(({ place, text }) => [make("dt", "", place), make("dd", "", text)])));
-          if (contest.outcomes.length > 6) { frame.tabIndex = 0; frame.setAttribute("role", "region"); frame.setAttribute("aria-label", contest.title); }
-          if (contest.outcomes.length) says.append(frame);
-        }
+      // A verdict that finds a difference vouches for no outcome, so what the record says stands apart from it.
+      if (summary(shown).tone === "bad" && shown.decided) {
+        says.append(make("h2", "", words.says), make("p", "reason", words.saysOnly));
+        says.append(...Saylau.outcomeLines(shown.record, language).map(contestFrame));
       }
       at("checks").replaceChildren(make("h2", "", words.checks), make("ol", "checks", ...shown.checks.map(checkLine)));
       const never = Saylau.never(shown.record).map(id => WORDS[language].never[id]);

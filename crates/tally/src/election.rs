@@ -396,6 +396,7 @@ pub enum Role {
     Withdrawn,
     /// The answer that adopts a referendum question.
     Yes,
-    /// The answer that rejects a referendum question.
+    /// The answer that rejects a referendum question. Among candidates or lists, it rejects them all: it competes as
+    /// they do, and a seat that it wins stays empty.
     No,
 }

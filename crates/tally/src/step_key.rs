@@ -86,6 +86,7 @@ keys! {
     NoPair "no-pair"
     NoRule "no-rule"
     NoSecondRound "no-second-round"
+    NoPrevails "no-prevails"
     NobodyTookPart "nobody-took-part"
     OneCandidate "one-candidate"
     OneCandidateAgainstLawOnElections "one-candidate-against-law-on-elections"

@@ -74,16 +74,23 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     let (chamber, mut composition) = compose(arguments, &seats)?;
     composition.flags.extend(suspended);
     let (deputies, language) = (seats.deputies(), arguments.lang.into());
+    let label = seats.other_edition.as_ref().map(|name| msg!("state-other-edition", name));
     if let Some(page) = &arguments.page {
         let rows = |language| deputy_rows(&deputies, language);
         write_page(
-            &composition_page(chamber, &composition, &seats.parties, rows)?,
+            &composition_page(chamber, &composition, &seats.parties, label.as_ref(), rows)?,
             page,
             arguments.parties.as_slice(),
         )?;
     }
-    print_json_or(arguments.json, &to_json(&composition, &deputies, language), || {
-        render_composition(chamber, &composition, &seats.parties, language) + &render_deputies(&deputies, language)
+    let mut object = to_json(&composition, &deputies, language);
+    if let Some(edition) = &seats.other_edition {
+        object["other_edition"] = edition.as_str().into();
+    }
+    print_json_or(arguments.json, &object, || {
+        let label = label.as_ref().map_or_default(|label| format!("{}.\n", label.get(language)));
+        let chamber = render_composition(chamber, &composition, &seats.parties, language);
+        [label, chamber, render_deputies(&deputies, language)].concat()
     })?;
     Ok(Exit::undecided_if(composition.parts.iter().any(|part| part.open > 0)))
 }
@@ -93,7 +100,7 @@ fn read_seats(arguments: &Arguments) -> Result<Seats, Failure> {
     match &arguments.folders[..] {
         [folder] if !folder.join("record.json").is_file() || folder.join("election.toml").is_file() => {
             let election = Election::stored(Input::path(folder)).with("law", &arguments.law);
-            Ok(Seats::from_decided(&election.with("max-bytes", max_bytes()).count()?.decided))
+            Seats::from_decided(&election.with("max-bytes", max_bytes()).count()?.decided, folder)
         }
         _ if arguments.law.is_some() => Err(msg!("law-option-on-result").into()),
         results => Seats::new(&results.iter().map(Input::path).collect::<Vec<_>>()),

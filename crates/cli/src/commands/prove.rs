@@ -77,7 +77,10 @@ pub(crate) fn run(arguments: &Arguments) -> Result<Exit, Failure> {
     OutputKind::Page.check_overwrite(&page_path)?;
     put_files(&[(&arguments.out, &proof.to_bytes()?), (&page_path, &proof_page(&proof, &record)?)])?;
     let files = [arguments.out.clone(), page_path];
-    let text = render_proved(&proof, &proved, arguments.lang.into()) + "\n" + &list_paths(&files);
-    let object = || json!({ "record_sha256": proof.record_sha256, "root": proved.root, "subject": proof.subject });
+    let banner = saylau_report::status_banner(&record, arguments.lang.into()).map_or_default(|banner| banner + ".\n");
+    let text = banner + &render_proved(&proof, &proved, arguments.lang.into()) + "\n" + &list_paths(&files);
+    let (root, state) = (&proved.root, record.state_name());
+    let object =
+        || json!({ "record_sha256": proof.record_sha256, "root": root, "state": state, "subject": proof.subject });
     report_written_files(&files, arguments.json.then(object), &text)
 }

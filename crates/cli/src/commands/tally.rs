@@ -478,6 +478,7 @@ fn write_json(
     if let Some(record) = record {
         fields["results"] = serde_json::to_value(&record.results).map_err(io::Error::from)?;
         fields["provisional"] = record.provisional.into();
+        fields["state"] = record.state_name().into();
         if record.is_what_if() {
             fields["what_if"] = true.into();
         }

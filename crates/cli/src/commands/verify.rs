@@ -184,6 +184,7 @@ fn to_json(verification: &Verification, ignored: &[String], changed_since: &[Str
     json!({
         "passed": verification.passed(),
         "provisional": verification.provisional,
+        "what_if": verification.is_what_if(),
         "counts_copy": verification.counts_copy,
         "fault": verification.wrong.as_ref().map(|wrong| json!({ "code": wrong.fault.code(), "outcome": wrong.outcome })),
         "record_sha256": verification.record_sha256,

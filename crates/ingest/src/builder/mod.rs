@@ -18,6 +18,8 @@ use saylau_tally::law::Edition;
 
 use crate::count::decided::Decided;
 use crate::count::files::{Digests, Files};
+use crate::count::loaded::Loaded;
+use crate::dictionary::refusals::mark_refusals;
 use crate::import::{
     Answer, Argument, DraftChoices, ImportError, Imported, Question, ReadOptions, Request, import_with, invalid_value,
     split_name,
@@ -281,7 +283,10 @@ impl Import {
             return Err(Question::new(Check::Rounds, "", msg!("ask-runoff-date"), [answer]).into());
         }
         let edition = loaded.edition().ok_or_else(|| msg!("no-edition-for-date", date = self.date))?;
-        let decide = |loaded| Decided::new(loaded, edition).map_err(|error| Error::internal(error.to_string()));
+        let decide = |mut loaded: Loaded| {
+            mark_refusals(&mut loaded.election);
+            Decided::new(loaded, edition).map_err(|error| Error::internal(error.to_string()))
+        };
         let mut decided = decide(loaded)?;
         if !self.lots.is_empty() {
             draft.format.decision = lots::decisions(&decided.0, &self.lots)?.iter().map(Into::into).collect();

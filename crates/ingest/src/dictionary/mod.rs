@@ -6,5 +6,6 @@ pub(crate) mod cells;
 mod index;
 mod keys;
 pub(crate) mod names;
+pub(crate) mod refusals;
 pub(crate) mod role;
 pub mod words;

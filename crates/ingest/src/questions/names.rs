@@ -53,7 +53,8 @@ pub(super) fn check(loaded: &Loaded, format: &ElectionFormat, tables: &[Table], 
             let names =
                 Names { paper, stations, votes, are_totals: !has_ballots, are_lists: contest.is_of_lists(), tables };
             let is_open = |option: &usize| {
-                paper.options[*option].role == OptionRole::Contender
+                let role = paper.options[*option].role;
+                (role == OptionRole::Contender || (role == OptionRole::No && !contest.kind.is_question()))
                     && !format.others.iter().any(|others| others.get_ref() == names.name(*option))
             };
             let open: Vec<usize> = (0..paper.options.len()).filter(is_open).collect();

@@ -108,7 +108,7 @@ impl Decided {
             group.stations.iter().try_for_each(|station| hold(&mut loaded, group, station))?;
         }
         loaded.secrecy.held = held.to_vec();
-        let decided = Self::from_loaded(folder, loaded, Some(self.edition())).ok()?;
+        let decided = Self::with_given_roles(folder, loaded, Some(self.edition())).ok()?;
         let mut contests = decided.loaded.election.contests.iter();
         // A region or constituency cannot be annulled in part.
         let is_whole = contests.all(|contest| {

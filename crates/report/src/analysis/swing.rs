@@ -9,6 +9,7 @@ use saylau_i18n::message::{Message, ToMessage, msg};
 use saylau_ingest::Level;
 use saylau_record::record::Record;
 use saylau_record::slate::{self, Slate};
+use saylau_record::state::State;
 use saylau_sources::natural::natural;
 use saylau_tally::count::{Count, Overflow};
 use saylau_tally::election::Constituency;
@@ -135,20 +136,22 @@ impl<'a> Swings<'a> {
 
     /// Returns a row for each place and name.
     pub fn table(&self) -> Table {
-        let mut table = Table::new(
-            self.column(),
-            &[
-                "contest",
-                "name",
-                "votes_before",
-                "votes_after",
-                "percent_before",
-                "percent_after",
-                "swing",
-                "seats_before",
-                "seats_after",
-            ],
-        );
+        let mut columns = vec![
+            "contest",
+            "name",
+            "votes_before",
+            "votes_after",
+            "percent_before",
+            "percent_after",
+            "swing",
+            "seats_before",
+            "seats_after",
+        ];
+        // The rows are passed on without the heading, so they say if either side is no final result.
+        let has_states = self.records.iter().any(|record| !State::new(record, None).is_final());
+        let states = if has_states { self.records.map(Record::state_name).to_vec() } else { Vec::new() };
+        columns.extend(["state_before", "state_after"].iter().take(states.len()));
+        let mut table = Table::new(self.column(), &columns);
         let places = self.records.map(|record| weight_decimals(&record.mappings));
         for Block { title, place, rows } in &self.blocks {
             for row in rows {
@@ -157,7 +160,8 @@ impl<'a> Swings<'a> {
                 let votes = [0, 1].map(|side| Cell::units(row.sides[side].map(|own| own.votes), places[side]));
                 let shares = row.sides.map(|side| Cell::percent(side.map(|own| own.votes), side.map(|own| own.cast)));
                 let seats = row.sides.map(|side| Cell::units(side.and_then(|own| own.seats), 0));
-                table.rows.push(names.chain(votes).chain(shares).chain([row.swing().into()]).chain(seats).collect());
+                let cells = names.chain(votes).chain(shares).chain([row.swing().into()]).chain(seats);
+                table.rows.push(cells.chain(states.iter().map(|state| (*state).into())).collect());
             }
         }
         table

@@ -8,6 +8,7 @@ use serde::Serialize;
 use crate::export::tables::{Column, ExportTable};
 use crate::export::{EXPORT, PACKAGE, Source, format_digest, nist};
 use crate::format::render_error;
+use crate::view::status::titled;
 use saylau_i18n::{key, tr};
 use saylau_record::error::Error;
 
@@ -22,6 +23,8 @@ struct Package<'a> {
     format: &'static str,
     /// The status, as in the Common Data Format.
     status: &'static str,
+    /// The state of the result, which also tells a what-if from a complete count.
+    state: &'static str,
     sources: Vec<Origin<'a>>,
     resources: Vec<Resource>,
 }
@@ -122,10 +125,11 @@ pub(super) fn write(source: &Source, tables: &[ExportTable], report: Option<&[u8
     }));
     let package = Package {
         name: Some(id).filter(|id| is_name(id)),
-        title: source.join_translations(|words| words.translate(&record.election.title)),
+        title: source.join_translations(|words| titled(record, words.translate(&record.election.title), words)),
         description: source.notes(key!("export-weighted-tables")),
         format: EXPORT.format,
         status: source.status(),
+        state: if record.is_what_if() { record.state_name() } else { source.state.name() },
         sources,
         resources,
     };

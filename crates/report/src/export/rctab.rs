@@ -3,20 +3,20 @@
 use std::collections::BTreeMap;
 
 use saylau_record::record::Record;
-use saylau_tally::election::{Constituency, Contest};
+use saylau_tally::election::{Constituency, Contest, Role};
 use saylau_tally::outcome::{Determination, Outcome, RankedRound};
 use saylau_tally::rules::ranked::{End, Inactive, Method};
 use saylau_tally::text::{Id, Language};
 use serde_json::{Value, json};
 
-use crate::view::titles;
+use crate::view::{status, titles};
 use saylau_i18n::Words;
 
 /// The file name pattern. `#` is replaced by a sequence number.
 pub(super) const FILE_PATTERN: &str = "rctab-#.json";
 
 /// Returns the RCTab summary of each ranked count, in record order. An entry is `None` if the count has an unresolved
-/// tie or missing stations.
+/// tie or missing stations. That of a what-if, or of a count with an open error, has its rounds but elects nobody.
 pub fn rctab_summaries(record: &Record) -> Vec<Option<Value>> {
     let contests = record.election.contests.iter().zip(&record.results);
     let ranked = contests.filter(|(contest, _)| contest.ranked_reading().is_some());
@@ -39,11 +39,14 @@ fn summary(
         return None;
     }
     let (method, _) = contest.ranked_method(constituency)?;
-    let summary = Summary { constituency, method, rounds: &determination.rounds };
+    let elects = !record.is_what_if() && record.pending()(contest, &constituency.id).is_none();
+    let summary = Summary { constituency, method, rounds: &determination.rounds, elects };
     let paths = record.sums.iter().find(|sums| sums.contest == contest.id)?.paths.get(&constituency.id)?;
     let blank: u64 = paths.iter().filter(|path| path.end == End::Blank).map(|path| path.ballots).sum();
     let threshold = summary.votes(determination.rounds.last()?.quota);
-    let title = titles::place(&record.election, contest, &constituency.id, &Words::new(Language::English));
+    let words = &Words::new(Language::English);
+    let title = titles::place(&record.election, contest, &constituency.id, words);
+    let title = if elects { title } else { status::titled(record, title, words) };
     Some(json!({
         "jsonFormatVersion": "1",
         "config": { "contest": title, "date": record.election.date, "threshold": threshold },
@@ -62,6 +65,8 @@ struct Summary<'a> {
     constituency: &'a Constituency,
     method: Method,
     rounds: &'a [RankedRound],
+    /// Whether the count names its winners.
+    elects: bool,
 }
 
 impl Summary<'_> {
@@ -87,6 +92,9 @@ impl Summary<'_> {
         let has_no_transfer = |id: &&Id| self.rounds.iter().all(|round| !round.transfers.contains_key(*id));
         let surpluses = round.transfers.keys().filter(|id| !round.eliminated.contains(id));
         let elected = surpluses.chain(round.elected.iter().filter(has_no_transfer));
+        // The format cannot say that somebody would win, or that a seat stays empty.
+        let is_person = |id: &Id| self.constituency.option(id).is_none_or(|option| option.role != Role::No);
+        let elected = elected.filter(|id| self.elects && is_person(id));
         let eliminated = round.eliminated.iter().map(|id| ("eliminated", id));
         let actions = eliminated.chain(elected.map(|id| ("elected", id)));
         let actions = actions

@@ -83,7 +83,9 @@ pub(super) fn build_all(source: &Source) -> Result<Vec<ExportTable>, Error> {
     let mut tables =
         vec![votes_table(source), ballots_table(source), options_table(source), Ok(outcome_table(source.record))];
     tables.extend((!source.record.parts.figures.is_empty()).then(|| parts_table(source.record)));
-    tables.extend((!source.record.deputies.is_empty()).then(|| deputies_table(source.record)));
+    // The table has no status, so its rows would pass for those of a result.
+    let has_deputies = !source.record.deputies.is_empty() && !source.record.is_what_if();
+    tables.extend(has_deputies.then(|| deputies_table(source.record)));
     let has_annulments = source.record.election.contests.iter().any(|contest| !contest.annulments.is_empty());
     tables.extend(has_annulments.then(|| annulled_table(source.record)));
     tables.into_iter().collect()

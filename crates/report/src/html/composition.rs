@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use askama::Template;
+use saylau_i18n::message::Message;
 use saylau_i18n::{Words, key, wording};
 use saylau_parliament::answers::{self, composition_headline, seats_by_party};
 use saylau_parliament::composition::Composition;
@@ -21,7 +22,9 @@ use crate::view::steps::Sentence;
 struct CompositionPart<'a> {
     words: &'a Words,
     code: &'static str,
+    title: String,
     headline: String,
+    label: Option<&'a str>,
     chamber: Chamber,
     /// The seats of each part of the Chamber, then the caveats.
     steps: Vec<Sentence>,
@@ -29,7 +32,8 @@ struct CompositionPart<'a> {
 }
 
 /// Renders the seats and deputies of a Chamber as a self-contained page in three languages. `names` gives the names of
-/// parties, and `deputies` the constituency, name, party and day of election of each deputy.
+/// parties, `label` the status if it is not that of a result by the law of the day, and `deputies` the constituency,
+/// name, party and day of election of each deputy.
 ///
 /// # Errors
 ///
@@ -38,14 +42,21 @@ pub fn composition_page(
     chamber: answers::Chamber,
     composition: &Composition,
     names: &BTreeMap<Id, Text>,
+    label: Option<&Message>,
     deputies: impl Fn(Language) -> Vec<[String; 4]>,
 ) -> Result<Vec<u8>, Error> {
+    let title = |words: &Words| {
+        let label = label.map_or_default(|label| format!("{}. ", label.get(words.language())));
+        label + composition_headline(chamber, composition, words).as_str()
+    };
     let part = |language: Language| {
         let words = &Words::new(language);
         let sentence = |step: &Step| Sentence::new(step, wording::sentence(step, words), words);
         let part = CompositionPart {
             words,
             code: language.code(),
+            title: title(words),
+            label: label.map(|label| label.get(language)),
             headline: composition_headline(chamber, composition, words),
             chamber: Chamber::from_parties(seats_by_party(composition, names, language), composition.total, words),
             steps: composition.steps.iter().chain(&composition.flags).map(sentence).collect(),
@@ -54,6 +65,7 @@ pub fn composition_page(
         part.render().map_err(render_error("report.html"))
     };
     let parts = Language::ALL.into_iter().map(part).collect::<Result<_, _>>()?;
-    let title = &composition_headline(chamber, composition, &Words::new(Language::English));
-    render_page(&PageHead { title, description: title, custom_style: None }, |_| None, parts, EmbeddedData::None)
+    let title = &title(&Words::new(Language::English));
+    let banner = |words: &Words| label.map(|label| label.get(words.language()).to_owned());
+    render_page(&PageHead { title, description: title, custom_style: None }, banner, parts, EmbeddedData::None)
 }

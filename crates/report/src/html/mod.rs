@@ -85,6 +85,7 @@ struct Page<'a> {
 struct Part<'a> {
     words: &'a Words,
     code: &'static str,
+    page_title: String,
     title: String,
     date: String,
     headline: &'a Headline,
@@ -230,7 +231,7 @@ pub(crate) fn render_report(record: &Record, stations: Stations, signed: &[Id], 
         let headline = Headline::new(record, chamber.as_ref(), &words);
         if language == Language::English {
             let title = titles::election(&record.election, &words);
-            shared = (format!("{} {title}", headline.first), join_sentences(title, &headline.stand));
+            shared = (page_title(record, &headline, &words), join_sentences(title, &headline.stand));
         }
         parts.push(render_part(
             record,
@@ -242,6 +243,11 @@ pub(crate) fn render_report(record: &Record, stations: Stations, signed: &[Id], 
     }
     let head = PageHead { title: &shared.0, description: &shared.1, custom_style: Palette::new(record).css() };
     render_page(&head, |words| banner(record, words), parts, EmbeddedData::Stations(stations))
+}
+
+/// Returns the title of a report: its status unless it is final, its headline, and the election.
+fn page_title(record: &Record, headline: &Headline, words: &Words) -> String {
+    status::titled(record, format!("{} {}", headline.first, titles::election(&record.election, words)), words)
 }
 
 /// Appends `sentences` to `text`, separating them with a full stop only where one is missing.
@@ -381,6 +387,7 @@ fn render_part(
     let part = Part {
         code: language.code(),
         caption: lead.zip(first).and_then(|(lead, view)| caption(lead, view, contests.len(), &title)),
+        page_title: page_title(record, headline, words),
         title,
         date: rounds::format_dates(record, words),
         doubts: facts::caveat_counts(record, inputs.assumed.len(), words),

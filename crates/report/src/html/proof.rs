@@ -11,7 +11,7 @@ use saylau_tally::text::Language;
 
 use crate::format::render_error;
 use crate::html::{self, EmbeddedData};
-use crate::view::status::banner;
+use crate::view::status::{banner, titled};
 use crate::view::{contest, titles};
 
 /// The page in one language.
@@ -42,8 +42,9 @@ pub(crate) fn render(proof: &Proof, record: &Record) -> Result<Vec<u8>, Error> {
         .collect::<Result<Vec<_>, _>>()?;
     let bytes = proof.to_bytes()?;
     let text = String::from_utf8_lossy(&bytes).into_owned();
-    let title = &titles::election(&record.election, &Words::new(Language::English));
-    let heading = heading(&proof.subject, &Words::new(Language::English));
+    let words = &Words::new(Language::English);
+    let title = &titled(record, titles::election(&record.election, words), words);
+    let heading = heading(&proof.subject, words);
     let head = html::PageHead { title, description: &heading, custom_style: None };
     html::render_page(&head, |words| banner(record, words), parts, EmbeddedData::Proof(text))
 }

@@ -38,6 +38,8 @@ pub(crate) struct Protocol {
     language: &'static str,
     /// The commission, if the record names one.
     commission: Option<String>,
+    /// The title in the properties of the file.
+    document_title: String,
     heading: String,
     title: String,
     /// The day of voting, and the status if only signatures are missing.
@@ -64,10 +66,12 @@ impl Protocol {
         // Let the first figures break across sheets, so that the header is not left alone on the first sheet.
         signed.iter_mut().take(2).for_each(|section| section.is_whole = false);
         signed.extend(actions::sections(record, words));
-        let end = annexes.list.into_iter().chain(signing::blocks(record.commission.as_ref(), signatures, words));
+        // A signed and sealed sheet would pass for a result, whatever it says.
+        let signing = (!record.is_what_if()).then(|| signing::blocks(record.commission.as_ref(), signatures, words));
+        let end = annexes.list.into_iter().chain(signing.into_iter().flatten());
         signed.extend(decision::sections(record, &contests, end, words));
         signed.retain(|section| !section.blocks.is_empty());
-        let title = titles::election(&record.election, words);
+        let (heading, title) = (tr!(words, "protocol-heading"), titles::election(&record.election, words));
         let commission = record.commission.as_ref().map(|commission| commission.name.get(language).to_owned());
         let mut day = format!("{}: {}", tr!(words, "protocol-day"), rounds::format_dates(record, words));
         if let Some(status) = unsigned_status(record, signatures, words) {
@@ -76,7 +80,8 @@ impl Protocol {
         Self {
             language: language.code(),
             commission: commission.filter(|name| *name != title),
-            heading: tr!(words, "protocol-heading"),
+            document_title: status::titled(record, format!("{heading}. {title}"), words),
+            heading,
             title,
             day,
             watermark: status::banner(record, words),

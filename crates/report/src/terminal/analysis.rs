@@ -1,7 +1,6 @@
 //! Renders the sums by a column, and two results side by side.
 
 use saylau_i18n::{Words, key, numbers, tr};
-use saylau_record::state::State;
 use saylau_tally::count::Account;
 use saylau_tally::mapping::weight_decimals;
 use saylau_tally::text::visible;
@@ -100,9 +99,7 @@ impl Swings<'_> {
         for (key, record) in [key!("compare-before"), key!("compare-after")].into_iter().zip(self.records) {
             let title =
                 format!("{}, {}", titles::election(&record.election, words), rounds::format_dates(record, words));
-            let state = State::new(record, None);
-            let state = law::what_if(record, words)
-                .or_else(|| (!state.is_final()).then(|| status::label(record, &state, words)));
+            let state = status::banner(record, words).into_iter().chain(law::what_if(record, words));
             let mut merged = record.secrecy.merged.iter().filter(|_| self.by.is_some());
             let pooled = merged.find_map(|row| pooled_note(record, &row.contest, &row.constituency, words));
             rows.push(&words.message(key), [title].into_iter().chain(state).chain(pooled));

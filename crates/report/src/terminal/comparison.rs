@@ -64,7 +64,9 @@ fn write_contest(text: &mut String, comparison: &Comparison, contest: &ComparedC
             let found = lookup::determination(&record.results, &contest.contest, &outcome.constituency);
             let none = || tr!(words, "comparison-none");
             let found = record.election.contest(&contest.contest).zip(found);
-            found.map_or_else(none, |(contest, found)| standing::outcome(record, contest, found, words))
+            found.map_or_else(none, |(contest, found)| {
+                standing::outcome(record, contest, found, &lookup::words(record, words.language()))
+            })
         };
         let [first, second] = &comparison.records;
         let _ = writeln!(text, "\n{}:", tr!(words, "comparison-outcome", place = place(&outcome.constituency)));

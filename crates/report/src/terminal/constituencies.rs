@@ -86,6 +86,7 @@ fn short_outcome(round: &Round, words: &Words) -> Option<String> {
     if !round.is_complete
         || !determination.rounds.is_empty()
         || names.are_answers()
+        || !determination.refusals().is_empty()
         || wording::is_won_by_lot(determination)
         || crate::view::rounds::is_unopposed(determination)
     {

@@ -80,7 +80,10 @@ impl Summary {
         figures.extend(minutes(record, language).map(|lines| [vec![tr!(words, "section-minutes")], lines].concat()));
         let state = State::new(record, signatures);
         let label = match (&state, law::edition_in_force(record)) {
-            (State::OtherEdition { edition }, Some(day)) => tr!(words, "state-other-edition-than", name = edition, day),
+            (State::OtherEdition { edition }, Some(day)) => {
+                let label = tr!(words, "state-other-edition-than", name = edition, day);
+                status::beside_what_if(record, &state, label, words)
+            }
             _ => status::label(record, &state, words),
         };
         let rows = notes::rows(record, &state, &headline, origin, words);

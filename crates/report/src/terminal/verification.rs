@@ -113,6 +113,7 @@ fn verdict(verification: &Verification, words: &Words) -> Vec<String> {
         Some(program) => vec![tr!(words, "verdict-wrong", program)],
         None => vec![words.say_number(verdict, "failed", failed as u64)],
     };
+    first.extend(verification.is_what_if().then(|| tr!(words, "sentence", text = tr!(words, "state-what-if"))));
     first.extend(verification.provisional.then(|| tr!(words, "standing-provisional")));
     let what_if = |edition| tr!(words, "standing-what-if", name = visible(edition));
     first.extend(verification.other_edition.as_deref().map(what_if));

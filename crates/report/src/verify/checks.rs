@@ -276,7 +276,7 @@ pub(super) fn check_outcomes(record: &Record, edition: &law::Edition) -> Option<
 }
 
 fn check_outcome_csv(bytes: &[u8], record: &Record) -> Option<Difference> {
-    Difference::from_lines(outcome_csv::FILE, &outcome_csv::outcome_table(record).to_csv(), bytes)
+    Difference::from_lines(outcome_csv::FILE, &outcome_csv::stored_outcome_table(record).to_csv(), bytes)
 }
 
 /// Returns the first difference between the recomputed result and one written by another release, in anything that bears

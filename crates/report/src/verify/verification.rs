@@ -54,6 +54,11 @@ pub struct Verification {
 }
 
 impl Verification {
+    /// Returns `true` if the result is a what-if, which passes the same checks but elects nobody.
+    pub fn is_what_if(&self) -> bool {
+        self.election.as_ref().is_some_and(Election::is_what_if)
+    }
+
     /// Returns `true` if no check failed.
     pub fn passed(&self) -> bool {
         !self.checks.iter().any(|check| check.status == Status::Failed)

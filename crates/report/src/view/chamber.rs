@@ -4,7 +4,6 @@ use std::collections::BTreeMap;
 
 use saylau_i18n::{Words, key, tr};
 use saylau_record::record::Record;
-use saylau_record::state::State;
 use saylau_tally::election::{BallotOption, Contest, ContestKind};
 use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::text::Id;
@@ -146,7 +145,7 @@ impl Chamber {
         let (mut won, open, vacant) = tally_seats(record, &settled, words)?;
         let filled: u64 = won.values().map(SeatTally::seats).sum();
         // Attribute no seats while anything is unresolved.
-        if record.is_counting() || State::new(record, None) == State::Open {
+        if record.is_counting() || record.is_open() {
             won.clear();
         }
         let not_stated = won.remove(&Holder::NotStated);

@@ -217,6 +217,8 @@ fn share_range(votes: u64, base: u64, missing: u64) -> Option<(u64, u64, u64)> {
 fn describe_standing(prospect: &OptionStanding, determination: &Determination, names: &Names, words: &Words) -> String {
     let option = names.option(&prospect.option);
     let standing = match (prospect.standing, &prospect.seats) {
+        (Standing::Certain, None) if names.is_refusal(&prospect.option) => tr!(words, "certain-refusal", option),
+        (Standing::GoesOn, _) if names.is_refusal(&prospect.option) => tr!(words, "certain-open", option),
         (Standing::Certain, None) => tr!(words, "certain-elected", option),
         (Standing::Certain, Some(_)) => tr!(words, "certain-admitted", option),
         (Standing::GoesOn, _) => tr!(words, "certain-goes-on", option),

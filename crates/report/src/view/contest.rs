@@ -508,7 +508,7 @@ fn option_rows(
     let most = count.votes.iter().copied().max().unwrap_or(0);
     let clears = |votes: u64| row_context.bar.is_none_or(|bar| bar.bar.is_met(votes, bar.whole));
     // Draw the line above the first contender that misses the threshold.
-    let contender = |index: usize| constituency.options[index].role == Role::Contender;
+    let contender = |index: usize| matches!(constituency.options[index].role, Role::Contender | Role::No);
     let below = order.iter().position(|index| contender(*index) && !clears(count.votes[*index]));
     let below = below.filter(|place| *place > 0 && row_context.bar.is_some() && !lists.has_own_thresholds);
     let row = |(place, index): (usize, usize)| {
@@ -576,7 +576,7 @@ fn annulled_rows(contest: &Contest, paper: &Constituency, words: &Words) -> Vec<
 /// question.
 pub(crate) fn ballot_order(constituency: &Constituency, count: &Count) -> Vec<usize> {
     let mut order: Vec<usize> = (0..constituency.options.len().min(count.votes.len())).collect();
-    let question = constituency.options.iter().any(|option| matches!(option.role, Role::Yes | Role::No));
+    let question = constituency.options.iter().any(|option| option.role == Role::Yes);
     if question {
         order.sort_by_key(|index| constituency.options[*index].role != Role::Yes);
     } else {

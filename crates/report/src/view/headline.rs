@@ -6,7 +6,6 @@
 use saylau_i18n::wording::{self, Names};
 use saylau_i18n::{Values, Words, key, tr};
 use saylau_record::record::Record;
-use saylau_record::state::State;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::law::ContestResult;
 use saylau_tally::outcome::{DecisionKind, Determination, ListSeats, Outcome, QuestionKind, RecordedDecision, StepKey};
@@ -75,7 +74,7 @@ impl Headline {
         };
         // An unresolved finding may change the figures, and with them the winner.
         let decided = !last.iter().any(|(_, determination)| is_open(determination));
-        if State::new(record, None) == State::Open && decided {
+        if record.is_open() && decided {
             return Self {
                 first: tr!(words, "headline-open"),
                 then: None,
@@ -202,14 +201,18 @@ fn contest_sentence(
     words: &Words,
 ) -> Option<String> {
     let names = Names::new(&record.election, &contest.id, &determination.constituency, words);
+    let is_refused = !determination.refusals().is_empty();
     let (key, values) = match &determination.outcome {
         Outcome::Elected { elected } if names.are_answers() => {
             (key!("headline-answer"), Values::default().text("option", names.options(elected)))
         }
-        Outcome::Elected { elected } => (key!("headline-office"), names.option_values(elected)),
+        Outcome::NotElected if names.are_answers() && is_refused => {
+            (key!("headline-answer"), Values::default().text("option", names.options(determination.refusals())))
+        }
+        Outcome::Elected { elected } if !is_refused => (key!("headline-office"), names.option_values(elected)),
         Outcome::Adopted => (key!("headline-question-adopted"), Values::default()),
         Outcome::NotAdopted => (key!("headline-question-not-adopted"), Values::default()),
-        _ if minutes::is_meeting(record) && !is_open(determination) => (
+        _ if is_refused || (minutes::is_meeting(record) && !is_open(determination)) => (
             key!("headline-other"),
             Values::default().text("outcome", standing::outcome(record, contest, determination, words)),
         ),
@@ -393,7 +396,8 @@ fn single_ballot_headline(
         }
         Outcome::Seats { seats, vacant } => {
             let all = seats.iter().map(ListSeats::taken).sum::<u64>() + vacant;
-            let mut won: Vec<_> = seats.iter().filter(|list| list.seats > 0).collect();
+            let mut won: Vec<_> =
+                seats.iter().filter(|list| list.seats > 0 && !names.is_refusal(&list.option)).collect();
             won.sort_by_key(|list| std::cmp::Reverse(list.taken()));
             let Some(first) = won.first() else { return Headline::plain(outcome_text()) };
             let values = Values::default().number("seats", first.taken(), words).number("all", all, words);
@@ -407,6 +411,8 @@ fn single_ballot_headline(
             };
             let others = say(key!("stand-others"), behind, ListSeats::taken);
             let vacant = say(key!("stand-vacant"), &won, |list| list.vacant);
+            let refused = determination.steps.iter().find(|step| step.key == StepKey::NoPrevails);
+            let refused = refused.map(|step| wording::step(step, &names, words));
             let below = determination
                 .steps
                 .iter()
@@ -418,7 +424,7 @@ fn single_ballot_headline(
                 first: words
                     .say(key, &values.names("option", tied.iter().map(|list| names.option(&list.option)), words)),
                 then: then(if has_no_seat { key!("then-in-without-seat") } else { key!("then-in") }, key!("then-out")),
-                stand: others.into_iter().chain(vacant).chain(below).collect(),
+                stand: others.into_iter().chain(vacant).chain(refused).chain(below).collect(),
             }
         }
         Outcome::Elected { elected } => {
@@ -429,7 +435,9 @@ fn single_ballot_headline(
                 (false, true) => key!("headline-elected-by-lot"),
             };
             let first = match elected.as_slice() {
-                [winner] if !names.are_answers() => words.say_text(key, "option", &names.option(winner)),
+                [winner] if !names.are_answers() && determination.refusals().is_empty() => {
+                    words.say_text(key, "option", &names.option(winner))
+                }
                 _ => outcome_text(),
             };
             Headline { first, then: then(key!("then-over-half"), key!("then-short-of-half")), stand: Vec::new() }

@@ -62,7 +62,8 @@ pub(crate) fn fully_counted<'r>(
     result.determinations.iter().filter(|entry| record.progress_in(&result.contest, &entry.constituency).is_none())
 }
 
-/// Returns the messages of `language`, which write the votes of `record` as its weights were written.
+/// Returns the messages of `language`, which write the votes of `record` as its weights were written, and
+/// word its outcomes as a what-if if it is one.
 pub(crate) fn words(record: &Record, language: Language) -> Words {
-    Words::new(language).with_decimals(weight_decimals(&record.mappings))
+    Words::new(language).with_decimals(weight_decimals(&record.mappings)).for_what_if(record.is_what_if())
 }

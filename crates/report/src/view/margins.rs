@@ -33,7 +33,7 @@ impl<'r> Lead<'r> {
         }
         let options = constituency.options.iter().zip(&count.votes);
         let (won, lost): (Vec<_>, Vec<_>) = options
-            .filter(|(option, _)| matches!(option.role, Role::Contender | Role::WriteIn))
+            .filter(|(option, _)| matches!(option.role, Role::Contender | Role::WriteIn | Role::No))
             .partition(|(option, _)| elected.contains(&option.id));
         let (first, least) = won.into_iter().min_by_key(|(_, votes)| **votes)?;
         let (second, most) = lost.into_iter().max_by_key(|(_, votes)| **votes)?;

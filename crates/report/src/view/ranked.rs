@@ -91,6 +91,7 @@ impl Ranked {
             let (round, firsts) = (&determination.rounds[at], votes_of(first, id));
             let won = round.elected.contains(id);
             let mark = match (won, round.eliminated.contains(id)) {
+                (true, _) if names.is_refusal(id) => Some(key!("ranked-mark-refusal")),
                 (true, _) => Some("ranked-mark-elected"),
                 (false, true) => Some("ranked-mark-eliminated"),
                 (false, false) => (at > 0).then_some(key!("ranked-mark-last")),
@@ -217,7 +218,7 @@ impl RoundFormatter<'_> {
                     } else {
                         format!("{sign}{}", self.votes(now.abs_diff(before)))
                     },
-                    elected: id.is_some_and(|id| round.elected.contains(id)),
+                    elected: id.is_some_and(|id| round.elected.contains(id) && !self.names.is_refusal(id)),
                 }
             };
             RoundsRow { name, is_candidate: id.is_some(), cells: rounds.iter().enumerate().map(cell).collect() }
@@ -243,11 +244,13 @@ impl RoundFormatter<'_> {
             (!ids.is_empty())
                 .then(|| words.say(key, &Values::default().names("list", ids.iter().map(with_votes), words)))
         };
+        let (refusals, elected): (Vec<&Id>, Vec<&Id>) = round.elected.iter().partition(|id| self.names.is_refusal(id));
         let (with_quota, left): (Vec<Id>, Vec<Id>) =
-            round.elected.iter().cloned().partition(|id| votes_of(round, id) >= round.quota);
+            elected.into_iter().cloned().partition(|id| votes_of(round, id) >= round.quota);
         let mut sentences: Vec<String> = describe_group(key!("ranked-elected"), &with_quota).into_iter().collect();
         sentences.extend(self.ties(number));
         sentences.extend(describe_group(key!("ranked-elected-without-quota"), &left));
+        sentences.extend(refusals.into_iter().map(|id| tr!(words, "refusal-wins", option = self.names.option(id))));
         sentences.extend(describe_group(key!("ranked-eliminated"), &round.eliminated));
         for from in order.iter().filter(|id| round.transfers.contains_key(**id) && !round.eliminated.contains(id)) {
             let surplus = self.votes(votes_of(round, from).saturating_sub(round.quota));

@@ -6,12 +6,26 @@ use saylau_record::progress::Progress;
 use saylau_record::record::Record;
 use saylau_record::state::State;
 use saylau_tally::election::{Contest, ContestKind};
+use saylau_tally::text::Language;
 
 use crate::view::commission_decisions::OmittedStations;
 use crate::view::{contest, lookup, titles};
 
 /// Returns the status label of a result.
 pub(crate) fn label(record: &Record, state: &State, words: &Words) -> String {
+    beside_what_if(record, state, state_label(record, state, words), words)
+}
+
+/// Adds the label of a what-if to the `label` of any other state that it is in.
+pub(crate) fn beside_what_if(record: &Record, state: &State, label: String, words: &Words) -> String {
+    if record.is_what_if() && *state != State::WhatIf {
+        format!("{}. {label}", tr!(words, "state-what-if"))
+    } else {
+        label
+    }
+}
+
+fn state_label(record: &Record, state: &State, words: &Words) -> String {
     // A college of electors is no station.
     let lacks_stations = || {
         record.lacks_stations() && record.election.contests.iter().all(|contest| contest.kind != ContestKind::Senate)
@@ -47,6 +61,17 @@ pub(crate) fn progress(progress: Progress, words: &Words) -> String {
 pub(crate) fn banner(record: &Record, words: &Words) -> Option<String> {
     let state = State::new(record, None);
     (!state.is_final()).then(|| label(record, &state, words))
+}
+
+/// Puts the banner in front of the title of a document. Tabs, bookmarks and link previews show nothing else of it.
+pub(crate) fn titled(record: &Record, title: String, words: &Words) -> String {
+    let banner = banner(record, words).filter(|banner| !title.starts_with(banner));
+    banner.map(|banner| format!("{banner}. {title}")).unwrap_or(title)
+}
+
+/// Returns the status label of a result that is not final.
+pub fn status_banner(record: &Record, language: Language) -> Option<String> {
+    banner(record, &Words::new(language))
 }
 
 /// Returns `true` if stations are missing or were left out by the commission.

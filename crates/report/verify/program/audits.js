@@ -23,7 +23,7 @@ function comparisonsOf(contest, place, { outcome, steps }, parameters) {
     const { kind, n, d } = readBar(bar), sign = met ? 1n : -1n;
     return weigh([[i, sign * d]], -sign * n, orEqual(kind, met));
   };
-  const contenders = [...options.keys()].filter(i => ["contender", "write-in"].includes(options[i].role));
+  const contenders = [...options.keys()].filter(i => ["contender", "write-in", "no"].includes(options[i].role));
   const quorums = steps.filter(s => /^(sitting-)?quorum-(reached|missed)$/.test(s.key)).map(({ comparison: { whole, bar, met } }, nth) => {
     const { kind, n, d } = readBar(bar), sign = met ? 1n : -1n, one = weigh([], sign * d, orEqual(kind, met) - sign * n * BigInt(whole));
     // The Senate's is missed only where those with an invalid ballot would not make it either.
@@ -36,7 +36,8 @@ function comparisonsOf(contest, place, { outcome, steps }, parameters) {
   const found = [weigh([], 1n), ...quorums];
   if (["seats", "not-distributed"].includes(outcome.kind)) return [...found, ...seatsHeld({ contest, place, outcome, steps, parameters, step, at, weigh, atBar, contenders })];
   if (!["adopted", "not-adopted"].includes(outcome.kind)) {
-    const places = (outcome.elected ?? outcome.between ?? []).map(at), reached = step("majority-reached"), missed = step("majority-missed");
+    const refusals = step("no-prevails")?.values.options.options ?? [];
+    const places = [...outcome.elected ?? outcome.between ?? [], ...refusals].map(at), reached = step("majority-reached"), missed = step("majority-missed");
     if (reached) found.push(atBar(places[0], reached.comparison.bar, true));
     else if (missed) found.push(...contenders.map(i => atBar(i, missed.comparison.bar, false)));
     return [...found, ...places.flatMap(from => contenders.filter(to => !places.includes(to)).map(to => weigh([[from, 1n], [to, -1n]])))];

@@ -1,6 +1,9 @@
 // ---- All of it ------------------------------------------------------------------------------------------------------------------------------
 
-/** The checks of a result in their order; `needs` are those without which one cannot be made, and `edits` finds the figures that made it fail. */
+/**
+ * The checks of a result in their order; `needs` are those without which one cannot be made, and `edits` finds the figures that made it fail.
+ * One that `onlyRefutes` can fail, but looks at too little to pass.
+ */
 const CHECKS = [
   { id: "form", run: checkForm, needs: [] },
   { id: "folder", run: checkFolder, needs: [] },
@@ -15,7 +18,7 @@ const CHECKS = [
   { id: "secrecy", run: checkSecrecy, needs: ["sums", "findings"], when: r => r.record.secrecy.min_ballots.some(n => n > 0) || r.findings.some(ofSecrecy) },
   { id: "rejected", run: checkRejected, needs: ["form"] },
   { id: "certified", run: checkCertified, needs: ["form", "findings"] },
-  { id: "report", run: checkReport, needs: ["sums", "law"], edits: annulledEdits },
+  { id: "report", run: checkReport, needs: ["sums", "law"], edits: annulledEdits, onlyRefutes: true },
   { id: "signatures", run: checkSignatures, needs: ["form"], when: r => !!r.record.commission || [...r.files.keys()].some(n => n.startsWith("signatures/")) },
 ];
 
@@ -42,9 +45,10 @@ function* checkResult({ files, schema, voteSchema, inputs = new Map(), proofs = 
   const result = { files, schema, voteSchema, audit, root, vote: isVote(files) };
   const states = {}, checks = [];
   const kept = check => { checks.push(check); return check; };
-  for (const { id, run, needs, when, edits } of result.vote ? VOTE_CHECKS : CHECKS) {
+  for (const { id, run, needs, when, edits, onlyRefutes } of result.vote ? VOTE_CHECKS : CHECKS) {
     const unmet = needs.find(n => states[n] !== "held");
     let check = unmet ? { state: "not-made", why: "needs", needs: unmet } : when && !when(result) ? { state: "not-made", why: `no-${id}` } : made(run, result);
+    if (onlyRefutes && check.state === "held") check = { state: "not-made", why: `${id}-in-part` };
     // The check of the folder has already named the missing files.
     if (check.difference?.reason === "file-missing" && missingFiles(checks)) check = { state: "not-made", why: "file-missing" };
     if (check.difference && edits) check.difference.edits = editsOf(result, edits);

@@ -11,11 +11,20 @@
 /** What saylau prints before a checksum, and after one that it shortens. */
 const AROUND_CHECKSUM = /^sha-?256(record\.json|audit\.json|commission)?:?|(…|\.+)$/g;
 
+/** A line of `sha256sum`, for a text or a binary file, and one of `sha256sum --tag`. A backslash in front marks an escaped file name. */
+const SHA256SUM_LINES = [/^\\?([0-9a-f]{64})\s+(?!.*[0-9a-f]{64})\S.*$/, /^\\?sha256 ?\(.*\) ?= ([0-9a-f]{64})$/];
+
 /**
- * Normalises a checksum that may be typed in capitals, in groups or with its label. Returns `undefined` if nothing was entered.
+ * Normalises a checksum that may be typed in capitals, in groups, with its label or as `sha256sum` prints it. Returns `undefined` if nothing was
+ * entered.
  * @param {string} [text]
  */
-const readChecksum = text => (text?.trim() ? text.replace(/\s/g, "").toLowerCase().replace(AROUND_CHECKSUM, "") : undefined);
+function readChecksum(text) {
+  const entered = text?.trim().toLowerCase();
+  if (!entered) return undefined;
+  const printed = SHA256SUM_LINES.map(line => line.exec(entered)?.[1]).find(Boolean);
+  return printed ?? entered.replace(/\s/g, "").replace(AROUND_CHECKSUM, "");
+}
 
 /** Fails if `root` is only the beginning of one of the `known` checksums. @param {string} root @param {(string | undefined)[]} known */
 function checkComplete(root, known) {

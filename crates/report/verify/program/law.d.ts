@@ -34,6 +34,7 @@ declare const OUTCOME_CSV: string;
 declare function cellOf(text: string): string;
 declare function editionsOf(record: { program: string }): { name: string; from: string }[];
 declare function isBefore080(record: { program: string }): boolean;
+declare function isBefore090(record: { program: string }): boolean;
 declare const ACCOUNTS: string[];
 declare function canonical(value: unknown): string;
 declare function fail(reason: string, where: string, expected?: string, found?: string): never;

@@ -86,7 +86,8 @@ class Case {
     this.accounts = sum ? sum.accounts : {};
     this.ballot = place.options.map((option, i) => ({ ...option, at: i, votes: sum ? BigInt(sum.votes[i]) : 0n }));
     // Of the names written in, counted together, one may win.
-    this.contenders = this.ballot.filter(o => o.role === "contender" || o.role === "write-in");
+    const competing = ["contender", "write-in", ...(this.ballot.some(o => o.role === "yes") ? [] : ["no"])];
+    this.contenders = this.ballot.filter(o => competing.includes(o.role));
     this.votes = total(this.ballot.map(o => o.votes));
   }
   note(list, citation, key, values, comparison) {
@@ -938,8 +939,23 @@ function determine(c, decide, after) {
     else c.flag(c.steps[0].citation, "withdrawn-on-ballot", { option: value.option(option), votes: value.number(option.votes) });
   }
   explainOthers(c, outcome);
+  outcome = withoutRefusals(c, outcome);
   const entitled_ = c.place.entitled === undefined ? c.account("on_list") : BigInt(c.place.entitled);
   return { constituency: c.place.id, outcome, steps: c.steps, flags: c.flags, rounds: c.rounds, contenders: c.contenders, entitled: entitled_ };
+}
+
+/** "No" competes like a candidate or a list, but a seat that it wins stays empty. @param {Case} c @param {any} outcome */
+function withoutRefusals(c, outcome) {
+  const winners = outcome.elected ?? (outcome.seats ?? []).filter(s => s.seats > 0).map(s => s.option);
+  const refusals = winners.filter(id => c.ballot.some(o => o.id === id && o.role === "no"));
+  if (!refusals.length) return outcome;
+  c.step(c.steps.at(-1).citation, "no-prevails", { options: value.ids(refusals) });
+  if (outcome.seats) {
+    const emptied = outcome.seats.filter(s => refusals.includes(s.option)).reduce((sum, s) => sum + s.seats - s.vacant, 0);
+    return { ...outcome, seats: outcome.seats.map(s => (refusals.includes(s.option) ? { ...s, vacant: s.seats } : s)), vacant: outcome.vacant + emptied };
+  }
+  const elected = winners.filter(id => !refusals.includes(id));
+  return elected.length ? { kind: "elected", elected } : { kind: "not-elected" };
 }
 
 /** A contest is decided on one yes and one no, or on those who stand and at most one line against all; and most rules fill a number of seats of their own. */
@@ -947,7 +963,7 @@ function checkPaper({ kind, ranked, round }, place, listSeats) {
   const rule = kind.custom, of = (...roles) => place.options.filter(o => roles.includes(o.role)).length;
   const asks = kind.referendum || kind === "recall" || (rule && rule.rule === "question");
   const fits = asks ? place.options.length === 2 && of("yes") === 1 && of("no") === 1
-    : !of("yes", "no") && (rule || !of("write-in")) && of("contender", "write-in") > 0 && of("against-all") <= 1;
+    : !of("yes") && (rule || !of("write-in")) && of("contender", "write-in", "no") > 0 && of("against-all") <= 1;
   const free = round === "first" && (kind.maslikhat || kind.referendum || kind === "recall" || (rule && rule.rule !== "majority"));
   const seats = kind === "majilis-list" ? Number(listSeats) : 1;
   if (!ranked && (!fits || (!free && (place.seats ?? seats) !== seats))) throw new Impossible("ballot-paper", { contest: place.id, options: place.options, seats: place.seats });
@@ -988,7 +1004,7 @@ function decideElection(record, isFormer = isBefore080(record)) {
       if (contest.ranked) return determine(c, () => c.missing(CUSTOM, "preferences"));
       if (isRunoffAlone(contest)) {
         const isRightNumber = c.contenders.length === 2 || (rule.followsTie && c.contenders.length > 2);
-        if (!isRightNumber || c.contenders.some(o => o.role !== "contender")) throw new Impossible("second-ballot", { found: c.contenders.map(o => o.id) });
+        if (!isRightNumber || c.contenders.some(o => o.role === "write-in")) throw new Impossible("second-ballot", { found: c.contenders.map(o => o.id) });
         return determine(c, decide, () => c.flag((c.steps.find(step => step.key === "second-round-pair") ?? c.steps.at(-1)).citation, "first-round-not-given"));
       }
       return determine(c, before ? c_ => decide(c_, first) : decide, before ? undefined : rule.after);

@@ -1,5 +1,5 @@
 // ---- outcome.csv, which follows from the record (docs/reference/outcome-csv.md) ---------------------------------------------------------
-/* global OUTCOME_CSV, cellOf, countingIn, decode, fail, hasOpenFindings, isBefore080, progressOf, withLineFeeds */
+/* global OUTCOME_CSV, cellOf, countingIn, decode, fail, hasOpenFindings, isBefore080, isBefore090, isWhatIf, progressOf, withLineFeeds */
 /* exported checkOutcomeTable, outcomeTable */
 
 /**
@@ -20,6 +20,9 @@
 const OUTCOME_HEADER = ["contest", "constituency", "round", "name", "party", "votes", "percent", "status", "seats"];
 /** The decimal places of transferred votes, by the method of the single transferable vote. */
 const VOTE_DECIMALS = new Map([["scotland", 5], ["portland", 4]]);
+
+/** The statuses that a what-if words differently. Each of its statuses also begins with `what-if-`. */
+const WOULD = new Map([["elected", "would-win"], ["not-elected", "would-not-win"]]);
 
 /** Formats `units` with the given number of decimal places. @param {bigint} units @param {number} decimals */
 const fixedPoint = (units, decimals) => (decimals ? `${units}`.padStart(decimals + 1, "0").replace(new RegExp(`\\d{${decimals}}$`), ".$&") : `${units}`);
@@ -56,8 +59,8 @@ function rankedRows(options, { outcome, rounds = [] }, decimals) {
     for (const id of counted.elected) elected.add(id);
     const other = index + 1 < rounds.length ? "continuing" : outcome.kind === "unresolved" ? "undecided" : "not-elected";
     return standing.map(option => {
-      const status = elected.has(option.id) ? "elected" : counted.eliminated.includes(option.id) ? "eliminated" : other;
-      const seats = status === "undecided" ? undefined : Number(status === "elected");
+      const status = elected.has(option.id) ? (option.role === "no" ? "against" : "elected") : counted.eliminated.includes(option.id) ? "eliminated" : other;
+      const seats = ["undecided", "against"].includes(status) ? undefined : Number(status === "elected");
       return { option, round: index + 1, votes: BigInt(counted.votes[option.id]), base, decimals, status, seats };
     });
   });
@@ -87,6 +90,9 @@ function outcomeTable(record) {
   const parties = new Map((election.parties ?? []).map(({ id, name }) => [id, name]));
   const progress = election.contests.map((_, index) => progressOf(record, index));
   const isInDoubt = hasOpenFindings(record) && !progress.some(Boolean);
+  // Release 0.8.0 did not mark a what-if.
+  const isMarked = isWhatIf(record) && !isBefore090(record);
+  const marked = (/** @type {string} */ status) => (isMarked ? `what-if-${WOULD.get(status) ?? status}` : status);
   const table = [OUTCOME_HEADER];
   for (const [index, contest] of election.contests.entries()) {
     const { kind, round } = contest;
@@ -103,7 +109,7 @@ function outcomeTable(record) {
         const isList = isOfLists && (option.role ?? "contender") === "contender";
         const percent = votes === undefined || base === 0n ? "" : fixedPoint((votes * 20000n + base) / (2n * base), 2);
         const names = [englishName(option.name), englishName(party ?? (isList ? option.name : {}))];
-        table.push([contest.id, id, `${round}`, ...names, votes === undefined ? "" : fixedPoint(votes, decimals), percent, status, `${seats ?? ""}`]);
+        table.push([contest.id, id, `${round}`, ...names, votes === undefined ? "" : fixedPoint(votes, decimals), percent, marked(status), `${seats ?? ""}`]);
       }
     }
   }

@@ -4,6 +4,8 @@
 const isBefore070 = ({ program }) => /^saylau 0\.[1-6]\./.test(program);
 /** Whether a release up to 0.7 wrote the record. @param {{ program: string }} record */
 const isBefore080 = ({ program }) => /^saylau 0\.[1-7]\./.test(program);
+/** Whether a release up to 0.8 wrote the record. @param {{ program: string }} record */
+const isBefore090 = ({ program }) => /^saylau 0\.[1-8]\./.test(program);
 
 /**
  * Fails with `reason` if an outcome in `results` is not the one of the record.

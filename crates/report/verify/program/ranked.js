@@ -29,7 +29,7 @@
 function countRanked(rule, seats, roles, paths, settle) {
   const one = rule.method === "scotland" ? 100000n : rule.method === "portland" ? 10000n : 1n;
   const writeIn = roles.indexOf("write-in");
-  let hopeful = [...roles.keys()].filter(place => roles[place] === "contender" || place === writeIn);
+  let hopeful = [...roles.keys()].filter(place => roles[place] === "contender" || roles[place] === "no" || place === writeIn);
   /** @type {Map<number, Pile[]>} Those of the hopeful, and of the elected whose surplus has not moved. */
   const holds = new Map(hopeful.map(place => [place, []]));
   /** @type {Map<string, bigint>} */

@@ -1,6 +1,6 @@
 // ---- The status of a result: whether stations are missing or a question is open ------------------------------------------------------
 /* global editionsOf, groupBy */
-/* exported countingIn, hasOpenFindings, progressOf, statusOf */
+/* exported countingIn, hasOpenFindings, isWhatIf, progressOf, statusOf */
 
 /**
  * @typedef {{ counted: number, stations?: number }} Progress
@@ -27,6 +27,9 @@
 
 /** Whether a blocking finding has not been accepted. @param {StatusRecord} record */
 const hasOpenFindings = ({ findings }) => findings.counts.some(({ severity, found, accepted }) => severity === "blocking" && accepted < found);
+
+/** Whether a threshold, a method or a number of seats was tried in place of the election's own. @param {StatusRecord} record */
+const isWhatIf = ({ election }) => election.contests.some(({ lists }) => lists?.what_if);
 
 /** The findings that only say that a place has not reported. */
 const NOT_REPORTED = ["station-missing", "runoff-lacks-station", "constituency-without-stations", "region-without-stations", "runoff-lacks-region", "part-missing",
@@ -103,6 +106,6 @@ function statusOf(record) {
   if (!isCustom && editionsOf(record).findLast(({ from }) => from <= election.date)?.name !== edition.name) return { name: "other-edition", edition: edition.name };
   if (hasOpenErrors(record) || results.some(({ determinations }) => determinations.some(({ outcome }) => outcome.kind === "unresolved"))) return { name: "open" };
   if (record.provisional) return provisional;
-  if (election.contests.some(({ lists }) => lists?.what_if)) return { name: "what-if" };
+  if (isWhatIf(record)) return { name: "what-if" };
   return { name: isCustom && !record.commission ? "unofficial" : "counted" };
 }

@@ -30,6 +30,7 @@ const WORDS = {
     },
     verdict: {
       pageUnchecked: "report.html бетінің толық мәтіні тексерілген жоқ. Осы беттегі қорытындыға сүйеніңіз.",
+      whatIf: "Шартты есепте айырма табылмады. Бұл – сайлау нәтижесі емес", provisional: "Алдын ала санауда айырма табылмады. Бұл – түпкілікті нәтиже емес",
       missing: "Кейбір файлдар жоқ. Нәтиженің қалтасын толық әкеліңіз", incomplete: "Сіз берген деректердің бәрі тексерілген жоқ", figuresOnly: "Сіз жазған бақылау сомасы тек сандарды растайды",
       otherVersion: "Бұл бет record.json файлының осындай құрылымын білмейді. Нәтижені saylau бағдарламасының басқа нұсқасы жасаған болса, оны сол нұсқаның verify.html бетімен тексеріңіз.",
       held: "Айырма табылмады", failed: "Нәтиже расталмады", certified: "Бекітілді: сіз сенетін комиссияның {all} мүшесінің {n} мүшесі қол қойды.", replaces: "{sha256} нәтижесін алмастырады.", claimed: "Түпкілікті санау. Нәтиженің өз сөзінше, {all} мүшенің {n} мүшесі қол қойды, ал оған кілтті кез келген адам жаза алады: комиссия жариялаған бақылау сомасын жоғарыға жазыңыз.", ownRule: "Қазақстан заңы бойынша емес, ұйымдастырушылардың өз ережесі бойынша шешілді: {contests}.", final: "Нәтиже алдын ала емес.", open: "Нәтиже алдын ала жасалған.",
@@ -48,7 +49,7 @@ const WORDS = {
       relations: ["Учаске хаттамаларындағы қайшылықтардың бәрі ескертулерде бар", "{stations} учаске жолы қаралды."],
       secrecy: ["Дауыс құпиясын ашатын жолдардың бәрінде ескерту бар", "{warnings} ескерту және {merged} біріктірілген жол бар; шегі — {bound} бюллетень."],
       rejected: ["Оқылған әр жол есепке алынды немесе неге алынбағаны көрсетілді", "{rows} жол есепке алынбады."],
-      report: ["report.html беті осы нәтиженің жеңімпаздары мен дауыстарын көрсетеді", ""],
+      report: ["report.html бетінің мәтіні", ""],
       certified: ["Бекітуге ештеңе кедергі емес", ""],
       checksum: ["Сіз жазған бақылау сомасы осы нәтижеге сәйкес", ""],
       settled: ["Ашық қалған ештеңе жоқ", ""],
@@ -74,7 +75,7 @@ const WORDS = {
       record: "Сіз жазған бақылау сомасы — record.json файлынікі.", audit: "Сіз жазған бақылау сомасы — audit.json файлынікі.", commission: "Сіз жазған бақылау сомасы — қол қойған комиссиянікі.",
       count: "Сіз жазған бақылау сомасы — бір есептікі. Ол аттарды, ережелерді және қорытындыны қамтымайды: оларды тексеру үшін record.json файлының немесе комиссияның бақылау сомасын жазыңыз.",
     },
-    why: { "file-missing": "Бұл тексеруге қажет файл жоқ.", withheld: "Нәтиже бастапқы файлдардың бақылау сомаларын жарияламайды. Оларды “saylau verify RESULT --inputs INPUTS” тексереді.", "no-result": "Бұл файлдарды тексеру үшін нәтиженің қалтасын да әкеліңіз.", needs: "Алдымен мына тексеру өтуі керек: {check}.", "no-corrections": "Түзету жоқ.", "no-votes": "Дауыстар жиынтық санмен берілген: аты-жөндер тізімі жоқ.", "no-tree": "Нәтижеде есептердің бақылау сомалары жоқ.", "no-secrecy": "Бұл сайлауда шек жоқ, сондықтан мұндай жолдар іздестірілмеген.", "no-signatures": "Комиссия да, қолтаңба да жоқ." },
+    why: { "report-in-part": "Тек оның кестелері мен тақырыбы салыстырылды. Бұл беттің шындыққа сай екенін дәлелдемейді: оны “saylau verify RESULT” тексереді.", "file-missing": "Бұл тексеруге қажет файл жоқ.", withheld: "Нәтиже бастапқы файлдардың бақылау сомаларын жарияламайды. Оларды “saylau verify RESULT --inputs INPUTS” тексереді.", "no-result": "Бұл файлдарды тексеру үшін нәтиженің қалтасын да әкеліңіз.", needs: "Алдымен мына тексеру өтуі керек: {check}.", "no-corrections": "Түзету жоқ.", "no-votes": "Дауыстар жиынтық санмен берілген: аты-жөндер тізімі жоқ.", "no-tree": "Нәтижеде есептердің бақылау сомалары жоқ.", "no-secrecy": "Бұл сайлауда шек жоқ, сондықтан мұндай жолдар іздестірілмеген.", "no-signatures": "Комиссия да, қолтаңба да жоқ." },
     notes: {
       chosen: "Сайлау күні ({date}) күште болған редакция — «{name}», ал нәтиже басқа редакциямен шығарылған.",
       otherWording: "Дауыс беру күні Конституцияның басқа редакциясы күшінде болған.",
@@ -88,7 +89,13 @@ const WORDS = {
     accounts: {
       on_list: "тізімдердегі сайлаушылар", present: "қатысқан таңдаушылар", received: "комиссия алған бюллетеньдер", issued: "берілген бюллетеньдер", issued_outside: "үй-жайдан тыс берілген бюллетеньдер", unused: "пайдаланылмай жойылған бюллетеньдер", lost: "жоғалған бюллетеньдер", unaccounted: "есепте жоқ бюллетеньдер", in_boxes: "жәшіктерден алынған бюллетеньдер", in_mobile_boxes: "тасымалданатын жәшіктерден алынған бюллетеньдер", invalid: "жарамсыз бюллетеньдер", blank: "белгі қойылмаған бюллетеньдер", overvoted: "артық белгі қойылған бюллетеньдер", valid: "жарамды бюллетеньдер", not_counted: "жарамды, бірақ есепке алынбайтын бюллетеньдер",
     },
+    // What a what-if says in place of the outcomes with the same keys.
+    would: {
+      elected: "{names} жеңер еді.", "one-elected": "{names} жеңер еді.", runoff: "{names} екінші турға шығар еді.", "repeat-election": "Қайта сайлау өткізілер еді.", "not-elected": "Ешкім жеңбес еді.",
+      seats: "Мандаттар былай бөлінер еді: {names}.", vacant: "{n} мандат бос қалар еді.", "not-distributed": "Мандаттар бөлінбес еді.", byParty: "Партиялар алар еді: {names}.",
+    },
     outcomes: {
+      refused: "«{names}» нұсқасы басым түсті.", byParty: "Партиялар бойынша мандаттар: {names}.", noParty: "партиясы көрсетілмеген",
       elected: "{names} сайланды.", "one-elected": "{names} сайланды.", leads: "Ең көп дауыс: {names}. Ешкім сайланбайды.", figures: "Бұл – сайлаудың бір бөлігінің ғана деректері, олар өздігінен ештеңені шешпейді.", counting: "Әзірге дауыс жоқ.", level: "Әзірге дауыс тең.", leading: "{name} алда.", runoff: "Екінші тур: {names}.", "repeat-election": "Қайта сайлау.", "not-elected": "Ешкім сайланбады.", seats: "Мандаттар: {names}.", vacant: "{n} мандат бос қалады.",
       "not-distributed": "Мандаттар бөлінбеді.", "not-valid": "Өткізілмеді деп танылды.", adopted: "Шешім қабылданды.", "not-adopted": "Шешім қабылданбады.", unresolved: "Шешілмеген: заң бұл сұрақты ашық қалдырады.",
     },
@@ -155,6 +162,7 @@ const WORDS = {
     },
     verdict: {
       pageUnchecked: "Полный текст report.html не проверен. Полагайтесь на исход, указанный на этой странице.",
+      whatIf: "В условном расчёте различий не найдено. Это не результат выборов", provisional: "В предварительном подсчёте различий не найдено. Это не окончательный результат",
       missing: "Не хватает файлов. Перетащите папку результата целиком", incomplete: "Проверено не всё, что вы передали", figuresOnly: "Ваша контрольная сумма подтверждает только числа",
       otherVersion: "Эта страница не знает record.json с таким строением. Если результат составила другая версия saylau, проверьте его страницей verify.html той версии.",
       held: "Различий не найдено", failed: "Результат не подтверждён", certified: "Утверждено: {n|подписал|подписали|подписали} {n} из {all} {all|члена|членов|членов} комиссии, которой вы доверяете.", replaces: "Заменяет результат {sha256}.", claimed: "Окончательный подсчёт. По словам самого результата, {n|подписал|подписали|подписали} {n} из {all} {all|члена|членов|членов} комиссии, но ключи в него может вписать кто угодно: укажите выше контрольную сумму, которую опубликовала комиссия.", ownRule: "Решено по собственному правилу организаторов, а не по закону Казахстана: {contests}.", final: "Результат не предварительный.", open: "Результат предварительный.",
@@ -173,7 +181,7 @@ const WORDS = {
       relations: ["Все противоречия в протоколах участков есть среди замечаний", "{stations|Просмотрена|Просмотрены|Просмотрено} {stations} {stations|строка|строки|строк} участков."],
       secrecy: ["У каждой строки, раскрывающей тайну голосования, есть предупреждение", "{warnings} {warnings|предупреждение|предупреждения|предупреждений} и {merged} {merged|объединённая строка|объединённые строки|объединённых строк}; граница — {bound} {bound|бюллетень|бюллетеня|бюллетеней}."],
       rejected: ["Каждая прочитанная строка учтена, или указано, почему нет", "Не {rows|учтена|учтены|учтено} {rows} {rows|строка|строки|строк}."],
-      report: ["report.html показывает победителей и голоса этого результата", ""],
+      report: ["Текст report.html", ""],
       certified: ["Ничто не препятствует утверждению", ""],
       checksum: ["Указанная вами контрольная сумма соответствует этому результату", ""],
       settled: ["Ничего не осталось открытым", ""],
@@ -199,7 +207,7 @@ const WORDS = {
       record: "Вы указали контрольную сумму файла record.json.", audit: "Вы указали контрольную сумму файла audit.json.", commission: "Вы указали контрольную сумму комиссии, которая поставила подписи.",
       count: "Вы указали контрольную сумму одного подсчёта. Она не охватывает имена, правила и итог: чтобы проверить их, укажите контрольную сумму файла record.json или комиссии.",
     },
-    why: { "file-missing": "Нет файла, который нужен для этой проверки.", withheld: "Результат не раскрывает контрольные суммы исходных файлов. Их проверяет «saylau verify RESULT --inputs INPUTS».", "no-result": "Чтобы проверить эти файлы, перетащите вместе с ними папку результата.", needs: "Сначала должна пройти проверка: {check}.", "no-corrections": "Исправлений нет.", "no-votes": "Голоса даны итогами: списка по именам нет.", "no-tree": "В результате нет контрольных сумм подсчётов.", "no-secrecy": "На этих выборах границы нет, поэтому таких строк никто не искал.", "no-signatures": "Нет ни комиссии, ни подписей." },
+    why: { "report-in-part": "Сравнены только его таблицы и заголовок. Это не доказывает, что страница верна: её проверяет «saylau verify RESULT».", "file-missing": "Нет файла, который нужен для этой проверки.", withheld: "Результат не раскрывает контрольные суммы исходных файлов. Их проверяет «saylau verify RESULT --inputs INPUTS».", "no-result": "Чтобы проверить эти файлы, перетащите вместе с ними папку результата.", needs: "Сначала должна пройти проверка: {check}.", "no-corrections": "Исправлений нет.", "no-votes": "Голоса даны итогами: списка по именам нет.", "no-tree": "В результате нет контрольных сумм подсчётов.", "no-secrecy": "На этих выборах границы нет, поэтому таких строк никто не искал.", "no-signatures": "Нет ни комиссии, ни подписей." },
     notes: {
       chosen: "В день выборов ({date}) действовала редакция «{name}», а результат выведен по другой.",
       otherWording: "В день голосования действовала другая редакция Конституции.",
@@ -213,7 +221,12 @@ const WORDS = {
     accounts: {
       on_list: "избиратели в списках", present: "присутствовавшие выборщики", received: "полученные комиссией бюллетени", issued: "выданные бюллетени", issued_outside: "бюллетени, выданные вне помещения", unused: "погашенные бюллетени", lost: "утраченные бюллетени", unaccounted: "неучтённые бюллетени", in_boxes: "бюллетени, извлечённые из урн", in_mobile_boxes: "бюллетени из переносных урн", invalid: "недействительные бюллетени", blank: "бюллетени без отметок", overvoted: "бюллетени с лишними отметками", valid: "действительные бюллетени", not_counted: "действительные, но не учитываемые бюллетени",
     },
+    would: {
+      elected: "{names} победили бы.", "one-elected": "Победил бы кандидат {names}.", runoff: "{names} вышли бы во второй тур.", "repeat-election": "Проводились бы повторные выборы.", "not-elected": "Никто бы не победил.",
+      seats: "Мандаты получили бы: {names}.", vacant: "Вакантных мандатов осталось бы {n}.", "not-distributed": "Мандаты не были бы распределены.", byParty: "Партии получили бы: {names}.",
+    },
     outcomes: {
+      refused: "Побеждает вариант «{names}».", byParty: "Мандаты по партиям: {names}.", noParty: "партия не указана",
       elected: "{names} побеждают на выборах.", "one-elected": "{names} побеждает на выборах.", leads: "Больше всего голосов: {names}. Никто не избран.", figures: "Это данные только части выборов, сами по себе они ничего не решают.", counting: "Голосов пока нет.", level: "Пока голосов поровну.", leading: "{name} лидирует.", runoff: "Второй тур: {names}.", "repeat-election": "Повторные выборы.", "not-elected": "Никто не избран.", seats: "Мандаты: {names}.", vacant: "{n} {n|мандат остаётся вакантным|мандата остаются вакантными|мандатов остаются вакантными}.",
       "not-distributed": "Мандаты не распределены.", "not-valid": "Признаны несостоявшимися.", adopted: "Решение принято.", "not-adopted": "Решение не принято.", unresolved: "Не решено: закон оставляет вопрос открытым.",
     },
@@ -280,6 +293,7 @@ const WORDS = {
     },
     verdict: {
       pageUnchecked: "The full text of report.html was not checked. Rely on the outcome that this page shows.",
+      whatIf: "The what-if checks out. It is not the result of the election", provisional: "The provisional count checks out. It is not the final result",
       missing: "Files are missing. Drop the whole folder of the result", incomplete: "Not everything that you gave was checked", figuresOnly: "Your checksum confirms only the figures",
       otherVersion: "This page knows no record.json of this shape. If another version of saylau wrote the result, check it with the verify.html of that version.",
       held: "The result checks out", failed: "The result is not verified", certified: "Certified: signed by {n} of the {all} {all|member|members} of the commission that you trust.", replaces: "It replaces the result {sha256}.", claimed: "Final count. The result lists signatures from {n} of {all} {all|member|members}, but anybody can write keys into a result: give the checksum above that the commission published.", ownRule: "Decided by the organizers’ own rule, not by the law of Kazakhstan: {contests}.", final: "The result is not provisional.", open: "The result is provisional.",
@@ -298,7 +312,7 @@ const WORDS = {
       relations: ["Every contradiction in the stations' protocols is among the remarks", "{stations} {stations|row of a station was|rows of stations were} looked at."],
       secrecy: ["Every row that gives the secret of a vote away has its warning", "{warnings} {warnings|warning|warnings} and {merged} merged {merged|row|rows}; the limit is {bound} {bound|ballot|ballots}."],
       rejected: ["Every row that was read is counted, or it says why not", "{rows} {rows|row was|rows were} not counted."],
-      report: ["report.html shows the winners and votes of this result", ""],
+      report: ["The text of report.html", ""],
       certified: ["Nothing stands against the certification", ""],
       checksum: ["The checksum that you entered matches this result", ""],
       settled: ["Nothing is left open", ""],
@@ -324,7 +338,7 @@ const WORDS = {
       record: "You entered the checksum of record.json.", audit: "You entered the checksum of audit.json.", commission: "You entered the checksum of the commission that signed.",
       count: "You entered the checksum of one count. It does not cover names, rules or the outcome: to check those, enter the checksum of record.json or of the commission.",
     },
-    why: { "file-missing": "A file that this check needs is missing.", withheld: "The result withholds the checksums of inputs. “saylau verify RESULT --inputs INPUTS” checks them.", "no-result": "To check these files, drop the folder of the result with them.", needs: "Another check must pass first: {check}.", "no-corrections": "There are no corrections.", "no-votes": "The votes are given by totals: there is no list by name.", "no-tree": "The result holds no checksums of its counts.", "no-secrecy": "This election sets no limit, so nobody looked for such rows.", "no-signatures": "There is neither a commission nor a signature." },
+    why: { "report-in-part": "Only its tables and its headline were compared. That does not show that the page is true: “saylau verify RESULT” checks it.", "file-missing": "A file that this check needs is missing.", withheld: "The result withholds the checksums of inputs. “saylau verify RESULT --inputs INPUTS” checks them.", "no-result": "To check these files, drop the folder of the result with them.", needs: "Another check must pass first: {check}.", "no-corrections": "There are no corrections.", "no-votes": "The votes are given by totals: there is no list by name.", "no-tree": "The result holds no checksums of its counts.", "no-secrecy": "This election sets no limit, so nobody looked for such rows.", "no-signatures": "There is neither a commission nor a signature." },
     notes: {
       chosen: "On the day of the election ({date}) the version “{name}” of the law was in force, and the result was decided by another one.",
       otherWording: "On the day of the vote another wording of the Constitution was in force.",
@@ -338,7 +352,12 @@ const WORDS = {
     accounts: {
       on_list: "voters on the lists", present: "electors present", received: "ballots received", issued: "ballots issued", issued_outside: "ballots issued outside the premises", unused: "unused ballots, cancelled", lost: "lost ballots", unaccounted: "unaccounted ballots", in_boxes: "ballots found in the boxes", in_mobile_boxes: "ballots in the mobile boxes", invalid: "invalid ballots", blank: "ballots without a mark", overvoted: "ballots with too many marks", valid: "valid ballots", not_counted: "valid ballots that are not counted",
     },
+    would: {
+      elected: "{names} would win.", "one-elected": "{names} would win.", runoff: "{names} would go to a runoff.", "repeat-election": "The election would be repeated.", "not-elected": "Nobody would win.",
+      seats: "The lists would win: {names}.", vacant: "{n} {n|seat|seats} would stay vacant.", "not-distributed": "No seat would be distributed.", byParty: "The parties would win: {names}.",
+    },
     outcomes: {
+      refused: "“{names}” wins.", byParty: "Seats by party: {names}.", noParty: "no party stated",
       elected: "Elected: {names}.", "one-elected": "{names} is elected.", leads: "Most votes: {names}. Nobody is elected.", figures: "These figures cover only a part of the election and decide nothing by themselves.", counting: "No votes yet.", level: "Equal votes so far.", leading: "{name} is leading.", runoff: "Runoff: {names}.", "repeat-election": "Repeat election.", "not-elected": "Nobody is elected.", seats: "Seats: {names}.", vacant: "{n} {n|seat stays|seats stay} vacant.",
       "not-distributed": "No seat is distributed.", "not-valid": "Not valid.", adopted: "Adopted.", "not-adopted": "Not adopted.", unresolved: "Not decided: the law leaves the question open.",
     },
@@ -420,7 +439,7 @@ function tell(check, language, record) {
     // An outcome is said in words; where those are the same, as it stands.
     const { contest, constituency, expected: due, found: stands } = difference.outcomes;
     const place = record.election.contests.find(c => c.id === contest).constituencies.find(c => c.id === constituency);
-    const said = [due, stands].map(outcome => tellOutcome(outcome, place, language));
+    const said = [due, stands].map(outcome => tellOutcome(outcome, place, record, language));
     if (said[0] !== said[1]) [expected, found] = said;
   }
   const edits = record ? difference?.edits?.map(edit => tellEdit(edit, record, language)) ?? [] : [];
@@ -490,9 +509,9 @@ function tellOutcomes(record, language) {
   if (record.format === VOTE_FORMAT) return [{ title: motionName(record.motion, language), outcomes: [{ place: "", text: WORDS[language].votes[record.decision.outcome] }] }];
   return record.election.contests.map((contest, i) => {
     const isCounting = countingIn(record, i);
-    const outcomes = record.results[i].determinations.map(({ constituency, outcome }) => {
-      const place = contest.constituencies.find(c => c.id === constituency);
-      const text = isCounting(constituency) ? tellLeader(record.sums[i].constituencies[constituency], place, language) : tellOutcome(outcome, place, language);
+    const outcomes = record.results[i].determinations.map((determination, k) => {
+      const { constituency } = determination, place = contest.constituencies[k];
+      const text = isCounting(constituency) ? tellLeader(record.sums[i].constituencies[constituency], place, language) : tellDetermination(determination, place, record, language);
       return { place: constituency === "nation" ? "" : named_(place.name, language) || constituency, text };
     });
     return { title: contestTitle(contest, record.election, language), outcomes };
@@ -508,12 +527,24 @@ function tellLeader(count, place, language) {
   return first.votes === second?.votes ? words.level : fill(words.leading, { name: named_(first.option.name, language) || first.option.id });
 }
 
+/** The sentences for the outcomes of a record. A what-if only says who would win. @param {object} record @param {string} language */
+const outcomeWords = (record, language) => ({ ...WORDS[language].outcomes, ...(isWhatIf(record) && WORDS[language].would) });
+
+/** @param {object} place @param {string} id @param {string} language */
+const optionName = (place, id, language) => named_(place.options.find(o => o.id === id)?.name, language) || id;
+
+/** An outcome in words, with the "No" that keeps a seat empty. @param {object} determination @param {object} place @param {object} record @param {string} language */
+function tellDetermination({ outcome, steps }, place, record, language) {
+  const refusals = steps.find(({ key }) => key === "no-prevails")?.values?.options?.options?.map(id => optionName(place, id, language));
+  const refused = refusals ? `${fill(WORDS[language].outcomes.refused, { names: refusals.join("; ") })} ` : "";
+  return refused + tellOutcome(outcome, place, record, language);
+}
+
 /** One outcome in words, by the names of the ballot paper. */
-function tellOutcome(outcome, place, language) {
-  const words = WORDS[language].outcomes;
-  const name = id => { const option = place.options.find(o => o.id === id); return option ? named_(option.name, language) || id : id; };
+function tellOutcome(outcome, place, record, language) {
+  const words = outcomeWords(record, language), name = id => optionName(place, id, language);
   const ids = outcome.elected ?? outcome.between ?? outcome.leading ?? [];
-  const seats = (outcome.seats ?? []).filter(s => s.seats > 0).map(s => `${name(s.option)} — ${s.seats}`);
+  const seats = (outcome.seats ?? []).filter(s => s.seats > s.vacant).map(s => `${name(s.option)} — ${s.seats - s.vacant}`);
   const vacant = outcome.vacant ? ` ${fill(words.vacant, { n: outcome.vacant })}` : "";
   const sentence = outcome.kind === "elected" && ids.length === 1 ? words["one-elected"] : words[outcome.kind];
   return fill(sentence, { names: (outcome.seats ? seats : ids.map(name)).join("; ") }) + vacant;
@@ -524,6 +555,7 @@ function standing(record, signatures, language) {
   const words = WORDS[language].verdict, { format, provisional, election } = record;
   if (format === VOTE_FORMAT) return [provisional ? words.open : words.final];
   const { name, edition, counted, stations } = statusOf(record), lines = [];
+  if (isWhatIf(record) && name !== "what-if") lines.push(`${WORDS[language].status["what-if"]}.`);
   if (name === "counted" && signatures?.signed.length) {
     const { known, enough, signed, commission } = signatures;
     lines.push(fill(words[known && enough ? "certified" : "claimed"], { n: signed.length, all: commission.members.length }));
@@ -537,24 +569,32 @@ function standing(record, signatures, language) {
   return lines;
 }
 
-/** The most outcomes that a verdict lists. More are listed below it. */
-const MAX_VERDICT_OUTCOMES = 6;
+/** Returns a line with the seats by party for each body that several ballot papers fill. @param {object} record @param {string} language */
+function tellSeats(record, language) {
+  if (!record.election || record.provisional) return [];
+  const words = outcomeWords(record, language);
+  const held = ({ holder, seats }) => `${holder ? named_(holder.name, language) || holder.id : words.noParty} — ${seats}`;
+  const bodies = electedBodies(record).filter(({ papers, holders }) => papers.length > 1 && holders[0]?.holder);
+  return bodies.map(({ holders }) => fill(words.byParty, { names: holders.map(held).join("; ") }));
+}
 
-/** Returns a line for each outcome of a record, or none if there are too many. @param {object} record @param {string} language */
+/** Returns the seats by party, then the lines of each contest, with one for each of its outcomes. @param {object} record @param {string} language */
 function outcomeLines(record, language) {
-  const contests = tellOutcomes(record, language);
-  const lines = contests.flatMap(({ title, outcomes }) => outcomes.map(({ place, text }) => {
-    const label = [contests.length > 1 && title, place].filter(Boolean).join(", ");
-    return label ? `${label}: ${text}` : text;
+  const contests = tellOutcomes(record, language).map(({ title, outcomes }, _, all) => ({
+    title,
+    lines: outcomes.map(({ place, text }) => {
+      const label = [all.length > 1 && title, place].filter(Boolean).join(", ");
+      return label ? `${label}: ${text}` : text;
+    }),
   }));
-  return lines.length > MAX_VERDICT_OUTCOMES ? [] : lines;
+  return [...tellSeats(record, language).map(line => ({ title: "", lines: [line] })), ...contests];
 }
 
 /**
  * Returns the verdict over all checks. Its tone is "good" only if everything that the reader gave was checked and agrees, "bad" if anything differs,
- * and otherwise "open".
+ * and otherwise "open", as for a what-if or a provisional count. Its `lines` are those of its `outcomes`, followed by its `notes`.
  * @param {object[]} checks @param {object | undefined} record @param {string} language
- * @returns {{ tone: "good" | "open" | "bad", isComplete: boolean, hasOutcomes?: boolean, title: string, lines: string[] }}
+ * @returns {{ tone: "good" | "open" | "bad", isComplete: boolean, title: string, outcomes: { title: string, lines: string[] }[], notes: string[], lines: string[] }}
  */
 function verdictOf(checks, record, language) {
   const words = WORDS[language].verdict;
@@ -564,16 +604,21 @@ function verdictOf(checks, record, language) {
   const counts = isResult ? [fill(words.counts, { held: count("held"), failed: count("failed"), open: count("not-made") })] : [];
   if (count("failed") > 0) {
     const strange = isResult && checks.some(c => c.state === "failed" && ["format", "shape"].includes(c.difference.reason));
-    return { tone: "bad", isComplete: false, title: missingFiles(checks) ? words.missing : isResult ? words.failed : words.proofFailed, lines: [...counts, ...(strange ? [words.otherVersion] : [])] };
+    const notes = [...counts, ...(strange ? [words.otherVersion] : [])];
+    return { tone: "bad", isComplete: false, title: missingFiles(checks) ? words.missing : isResult ? words.failed : words.proofFailed, outcomes: [], notes, lines: notes };
   }
   const unchecked = checks.filter(c => c.isOfGiven), matches = factsOf("checksum")?.matches;
   const caveat = unchecked.length ? words.incomplete
     : checks.some(c => c.id === "proof" && !c.facts.trusted) ? words.proofUntrusted
       : matches === "count" ? words.figuresOnly : undefined;
   const outcomes = record ? outcomeLines(record, language) : [];
-  const lines = [
-    ...outcomes, ...(record ? [words.pageUnchecked] : []), ...counts, ...unchecked.flatMap(c => tell(c, language, record).lines),
-    ...(record ? standing(record, factsOf("signatures"), language) : []), ...(matches ? [WORDS[language].matches[matches]] : []),
+  const notes = [
+    ...(record ? [...standing(record, factsOf("signatures"), language), words.pageUnchecked] : []), ...counts,
+    ...unchecked.flatMap(c => tell(c, language, record).lines), ...(matches ? [WORDS[language].matches[matches]] : []),
   ];
-  return { tone: caveat || record?.provisional ? "open" : "good", isComplete: !unchecked.length, hasOutcomes: outcomes.length > 0, title: caveat ?? (isResult ? words.held : words.proof), lines };
+  const notFinal = record?.election && isWhatIf(record) ? words.whatIf : record?.provisional ? words.provisional : undefined;
+  return {
+    tone: caveat || notFinal ? "open" : "good", isComplete: !unchecked.length, title: caveat ?? notFinal ?? (isResult ? words.held : words.proof),
+    outcomes, notes, lines: [...outcomes.flatMap(({ lines }) => lines), ...notes],
+  };
 }

@@ -61,10 +61,14 @@ impl<'a> ConstituencyCount<'a> {
         options.iter().map(|&option| self.id(option)).collect()
     }
 
-    /// Returns the options that can be elected, including the write-in option, which may contain an electable name. See
-    /// [`super::custom`].
+    /// Returns the options that compete for seats. They include the write-in option, which may contain an electable name
+    /// (see [`super::custom`]), and "No" (see [`super::refusal`]).
     pub(super) fn contenders(&self) -> Vec<usize> {
-        let can_win = |(_, option): &(usize, &BallotOption)| matches!(option.role, Role::Contender | Role::WriteIn);
+        let can_win = |(_, option): &(usize, &BallotOption)| match option.role {
+            Role::Contender | Role::WriteIn => true,
+            Role::No => !self.contest.kind.is_question(),
+            Role::AgainstAll | Role::Withdrawn | Role::Yes => false,
+        };
         self.named_options().filter(can_win).map(|(index, _)| index).collect()
     }
 
@@ -126,9 +130,9 @@ impl<'a> ConstituencyCount<'a> {
     pub(super) fn validate_contenders(&self) -> Result<(), Error> {
         let allows_write_ins = matches!(self.contest.kind, ContestKind::Custom(_));
         let is_allowed = |role| match role {
-            Role::Contender | Role::AgainstAll | Role::Withdrawn => true,
+            Role::Contender | Role::AgainstAll | Role::Withdrawn | Role::No => true,
             Role::WriteIn => allows_write_ins,
-            Role::Yes | Role::No => false,
+            Role::Yes => false,
         };
         let is_valid = self.named_options().all(|(_, option)| is_allowed(option.role))
             && !self.contenders().is_empty()

@@ -13,7 +13,9 @@ use super::national::NationalTotals;
 use super::referendum::{self, Regions};
 use super::replay::{Replay, unused_decision_error};
 use super::rounds::{PreviousRound, validate_ballot};
-use super::{Citation, Edition, Error, akim, annulment, custom, majilis, maslikhat, others, president, recall, senate};
+use super::{
+    Citation, Edition, Error, akim, annulment, custom, majilis, maslikhat, others, president, recall, refusal, senate,
+};
 use crate::count::ContestSums;
 use crate::election::{Constituency, Contest, ContestKind, Election, Region, Role, Round};
 use crate::outcome::{Determination, Outcome, RecordedDecision, StepKey};
@@ -226,6 +228,7 @@ pub fn decide(case: Case, edition: &Edition) -> Result<Vec<Determination>, Error
         if !is_annulled {
             flag_unexpected_options(&tally, edition, &mut determination);
             others::record_steps(&tally, &mut determination);
+            refusal::leave_seats_empty(&tally, &mut determination);
         }
         annulment::record_steps(&tally, case.regions, edition, &mut determination);
         determinations.push(determination);

@@ -123,14 +123,16 @@ impl<'a> ComparisonBuilder<'a> {
         }
         let mut all = vec![self.weighted(Change::Nobody, &self.first_step()?.citation, &[], 1, false)?];
         all.extend(self.quorum_comparisons()?);
+        // "No" holds the seat that it keeps empty, as a winner would.
+        let refusals = self.determination.refusals();
         match &self.determination.outcome {
             Outcome::Unresolved { .. } | Outcome::Leads { .. } | Outcome::Figures => return None,
             // The outcome depends only on turnout, not on how the ballots are marked.
             Outcome::NotValid => all.retain(|comparison| comparison.change == Change::Quorum),
             Outcome::Elected { elected } | Outcome::Runoff { between: elected } => {
-                all.extend(self.candidate_comparisons(elected)?);
+                all.extend(self.candidate_comparisons(&[&elected[..], refusals].concat())?);
             }
-            Outcome::RepeatElection | Outcome::NotElected => all.extend(self.candidate_comparisons(&[])?),
+            Outcome::RepeatElection | Outcome::NotElected => all.extend(self.candidate_comparisons(refusals)?),
             Outcome::Seats { .. } | Outcome::NotDistributed => all.extend(self.list_comparisons(min_seats)?),
             Outcome::Adopted | Outcome::NotAdopted => all.extend(self.question_comparisons()?),
         }

@@ -22,6 +22,8 @@ pub const STEPS: &[(&str, &[&str])] = &[
     ("others-counted", &["option", "votes"]),
     // The base is zero, so there are no shares.
     ("nobody-took-part", &[]),
+    // After all other steps, if "No" or "None of the above" has won a seat.
+    ("no-prevails", &["options"]),
     // `figure` is one of `WORDS`, and names the account that the protocols do not report.
     ("figure-missing", &["figure"]),
     // Quorums, with comparison: of all eligible voters, or of the electors present at a sitting. `took_part`,

@@ -30,6 +30,7 @@ mod president;
 mod ranked;
 mod recall;
 mod referendum;
+mod refusal;
 mod replay;
 mod rounds;
 mod seat_range;

@@ -80,7 +80,7 @@ pub(super) fn write(source: &Source) -> Result<Option<Vec<u8>>, Error> {
         generated_date: source.generated.strftime("%Y-%m-%dT%H:%M:%SZ").to_string(),
         issuer: record.commission.as_ref().map_or(UNKNOWN_ISSUER, |commission| commission.name.get(Language::English)),
         issuer_abbreviation: if is_national { "KZ" } else { UNKNOWN_ISSUER },
-        is_test: election.id.as_str().ends_with(REHEARSAL_SUFFIX),
+        is_test: record.is_what_if() || election.id.as_str().ends_with(REHEARSAL_SUFFIX),
         notes: source.notes(key!("export-weighted")),
         sequence_start: 1,
         sequence_end: 1,

@@ -79,7 +79,7 @@ pub fn count(
         lot,
         ballots,
         write_in: roles.iter().position(|role| *role == Role::WriteIn),
-        continuing: roles.iter().map(|role| matches!(role, Role::Contender | Role::WriteIn)).collect(),
+        continuing: roles.iter().map(|role| matches!(role, Role::Contender | Role::WriteIn | Role::No)).collect(),
         votes: vec![0; roles.len()],
         piles: vec![Vec::new(); roles.len()],
         trails: vec![Trail::default()],
