@@ -51,7 +51,9 @@ fn weights_are_compared_with_their_decimals() {
     for (name, weights) in [("a", ["2", "1", "1"]), ("b", ["1.25", "2.25", "1.5"])] {
         let [first, second, third] = weights;
         dir.save("t.csv", format!("member,shares,choice\nAnn,{first},Ash\nBob,{second},Elm\nCid,{third},Ash\n"));
-        dir.stdout(&format!("certify t.csv --rule plurality --seats 1 --date 2024-06-09 --out {name}"));
+        dir.stdout(&format!(
+            "certify t.csv --rule plurality --seats 1 --date 2024-06-09 --confirm weights-reveal --out {name}"
+        ));
     }
     assert_eq!(dir.csv_rows("compare a b", &COLUMNS)[0], "Ash,3,2.75,75.00,55.00,-20.00,1,1");
 }

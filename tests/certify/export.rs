@@ -80,7 +80,9 @@ fn transferred_surplus_is_exported_in_votes() {
 fn weights_are_not_exported_as_ballots() {
     let dir = Workdir::new();
     dir.save("a.csv", "ballot,weight,choice\n1,2.5,Ash\n2,0.05,Elm\n3,7.5,Ash\n4,0.25,Elm\n");
-    dir.stdout("certify a.csv --rule plurality --seats 1 --date 2024-06-09 --voters 20 --out out");
+    dir.stdout(
+        "certify a.csv --rule plurality --seats 1 --date 2024-06-09 --voters 20 --confirm weights-reveal --out out",
+    );
     let report = export(&dir);
     assert_eq!(district_votes(&report), json!([[[null, 10]], [[null, 0.3]]]));
     let text = report.to_string();

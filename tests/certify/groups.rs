@@ -79,7 +79,7 @@ impl Features {
             };
             writeln!(files.entry(format!("{file}.csv")).or_insert(header + "\n"), "{row}").unwrap();
         }
-        let mut line = "--column none=channel".to_owned();
+        let mut line = "--no-merge-small --column none=channel".to_owned();
         for (name, text) in &files {
             dir.save(name, text);
             write!(line, " {name}").unwrap();
@@ -88,7 +88,7 @@ impl Features {
         let options = [
             (Self::FILTER, "--skip status=cancelled"),
             (Self::REPEATS, "--keep last"),
-            (Self::RULE | Self::RANKS, &format!("--rule {rule} --no-merge-small")),
+            (Self::RULE | Self::RANKS, &format!("--rule {rule}")),
         ];
         options.iter().filter(|(feature, _)| self.has(*feature)).fold(line, |line, (_, option)| line + " " + option)
     }
@@ -203,10 +203,10 @@ fn result_merges_small_groups() {
     };
     let merged = BTreeSet::from(["hall,14", "post+van,30"].map(str::to_owned));
     // The law publishes stations, but no part of one.
-    for options in ["--rule plurality --seats 1", PRESIDENT, "--merge-small"] {
+    for options in ["--rule plurality --seats 1", PRESIDENT, "--merge-small", ""] {
         assert_eq!(groups(options), merged, "{options}");
     }
-    assert!(groups("").contains("post,1"));
+    assert!(groups("--no-merge-small").contains("post,1"));
     assert!(groups("--rule plurality --seats 1 --no-merge-small").contains("post,1"));
 }
 

@@ -245,7 +245,7 @@ fn abstentions_stand_apart_from_blank_and_spoilt_ballots() {
 fn weights_are_shown_as_they_were_written() {
     let dir = with_answers("Flat,Area,Vote\n1,70.35,Against\n2,35.1,For\n3,35.2,For\n");
     let line = "answers.csv --rule question --date 2024-06-09 --column weight=Area --quorum >50";
-    let text = dir.stdout(&format!("certify {line} --voters 200.5 --steps --out out"));
+    let text = dir.stdout(&format!("certify {line} --voters 200.5 --steps --confirm weights-reveal --out out"));
     assert_in_order(&text, &["70.30", "70.35", "140.65 of 200.50", "140.65 × 2 = 281.30"]);
     assert!(!text.contains("7,035") && !text.contains("14,065"), "{text}");
     assert!(dir.read("out/outcome.csv").contains(",7035,"));

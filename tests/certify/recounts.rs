@@ -31,7 +31,7 @@ fn replacement_has_the_units_of_the_election() {
     let (dir, header) = (Workdir::new(), "ballot,station,choice,weight");
     dir.save("early.csv", numbered(header, &[("1,Ash,2.25", 1), ("1,Elm,4.5", 1), ("2,Ash,1", 1), ("2,Elm,2", 1)]));
     dir.save("recount.csv", numbered(header, &[("2,Ash,11", 1), ("2,Elm,6", 1)]));
-    dir.stdout("certify early.csv --rule plurality --seats 1 --date 2005-12-04 --out first");
+    dir.stdout("certify early.csv --rule plurality --seats 1 --date 2005-12-04 --confirm weights-reveal --out first");
     dir.stdout(&format!("certify first-election recount.csv {REPLACE} --out second"));
     assert_has_votes(&dir, "second", "1325,1050");
 }

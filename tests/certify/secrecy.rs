@@ -235,7 +235,7 @@ fn limit_counts_ballots_and_not_their_weights() {
     ] {
         let here = Workdir::new();
         here.save("votes.csv", format!("station,voter,choice,weight\n{large}{annex}"));
-        here.certify(&format!("votes.csv --rule question --date 2024-06-09 {options}"), &[]);
+        here.certify(&format!("votes.csv --rule question --date 2024-06-09 --confirm weights-reveal {options}"), &[]);
         assert_eq!(here.station_rows("out"), rows, "{annex} {options}");
         here.stdout("verify out --inputs out-election");
     }

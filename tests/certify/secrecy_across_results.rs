@@ -95,7 +95,7 @@ fn merged_rows_stay_whole_across_late_stations_and_regions() {
 #[test]
 fn late_weights_and_ranks_are_protected_too() {
     let header = "station,choice,weight\n";
-    let here = Workdir::with_night(&format!("{header}1,Ash,100\n1,Elm,12\n1,Ash,9\n"), CLUB);
+    let here = Workdir::with_night(&format!("{header}1,Ash,100\n1,Elm,12\n1,Ash,12\n"), CLUB);
     here.save("late.csv", format!("{header}2,Ash,31\n2,Elm,50\n")).question("late.csv", "2");
 
     let header = "station,rank 1,rank 2\n";

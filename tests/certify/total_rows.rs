@@ -59,19 +59,20 @@ fn such_voter_is_counted_in_ranks_late_files_and_large_files() {
 #[test]
 fn total_is_checked_against_the_ballots() {
     let ballots = "voter,choice,weight\nAnn,Ash,10\nBo,Elm,20\nCy,Ash,5\n";
+    let open = ["--confirm", "weights-reveal"];
     let here = Workdir::new();
     let right = [outcome(&[("Ash", 15), ("Elm", 20)], "elected", &["Elm"])].into();
     here.save("votes.csv", format!("{ballots}Total,,35\n"));
-    assert_eq!(here.certify(CLUB, &[]), right);
+    assert_eq!(here.certify(CLUB, &open), right);
     here.remove_result();
 
     here.save("votes.csv", format!("{ballots}Total,,45\n"));
     assert!(here.certify_error(CLUB, 3).contains_like("@finding-total-or-ballot()"));
-    here.stdout(&format!("certify {CLUB} --provisional --out so-far"));
+    here.stdout(&format!("certify {CLUB} --provisional --confirm weights-reveal --out so-far"));
     assert!(here.read("so-far/rejected.csv").contains("votes.csv,5,total-or-ballot"));
     let here = Workdir::new();
     here.save("votes.csv", format!("{ballots}Total,,45\n"));
-    assert_eq!(here.certify(&format!("{CLUB} --skip voter=Total"), &[]), right);
+    assert_eq!(here.certify(&format!("{CLUB} --skip voter=Total"), &open), right);
 }
 
 #[test]

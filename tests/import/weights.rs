@@ -10,7 +10,11 @@ fn russian_and_kazakh_weight_headers_are_applied() {
         election.expect_exit(0, &["b.csv", &RANKED.join(" ")], &["@headline-elected(option=Birch)"]);
     }
     let election = Election::with_ballots("Акционер,Акция саны,Таңдау\nБек,100,Ash\nДана,100,Ash\nЕрлан,500,Birch\n");
-    election.expect_exit(0, &["b.csv", &CLUB.join(" ")], &["@headline-elected(option=Birch)"]);
+    election.expect_exit(
+        0,
+        &["b.csv", &CLUB.join(" "), "--confirm weights-reveal"],
+        &["@headline-elected(option=Birch)"],
+    );
 }
 
 const FIRSTS: &str = "Ash 5, Elm 4, Oak 3";

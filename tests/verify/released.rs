@@ -125,6 +125,23 @@ fn released_results_audits_and_proofs_verify() {
     assert!(wrong.is_empty(), "{}\n{why}", wrong.join("\n"));
 }
 
+#[test]
+fn results_that_show_more_than_new_ones_verify() {
+    let folder = released("0.8.0");
+    let kind = |name: &str| folder.path().join("0.8.0").join(name);
+    for name in ["quoted-ballots", "weights-of-a-station"] {
+        let run = verify(&kind(name).join("result"), &[]);
+        assert_eq!(run.code, Some(0), "{name}\n{}{}", run.stdout, run.stderr);
+    }
+    // A new result of the same folder quotes no ballot, and names no file of one.
+    let quoted = kind("quoted-ballots");
+    assert_eq!(saylau_in(&quoted, ["certify", "election", "--out", "again"]).code, Some(0));
+    let [old, new] = ["result", "again"].map(|out| fs::read_to_string(quoted.join(out).join("record.json")).unwrap());
+    for text in ["Thorn", "Briar", "Sloe", "alder.csv"] {
+        assert!(old.contains(text) && !new.contains(text), "{text}");
+    }
+}
+
 /// The right outcome of the result in `0.7.0/faulty-CODE`, for the code of each fault.
 const RIGHT_OUTCOMES: [(&str, &str); 6] = [
     // Elm has the votes of sumaya@, summer@ and cy@, and Ash has two.

@@ -38,7 +38,7 @@ const JSON: &str = "
 
 One object, or a list of them, on standard output. `written` names the files that a command wrote. Errors and findings go to standard error, as JSON with `--message-format json`.
 
-`tally` and `init` have the reading under `read`: `columns` with their roles and samples, `ballot_papers`, `loose_ends` and `names_voters`. If a command stops with a question, \
+`tally` and `init` have the reading under `read`: `columns` with their roles and samples, `ballot_papers`, `loose_ends` and `names_voters`. Where small stations are merged, `tally` withholds the samples, and all that a result would. If a command stops with a question, \
 its last line on standard error has `questions`, as does the output of `inspect`. Each has a `message` and `answers`. Add the `arguments` of `choose` answers to the command, in place of any that they contradict; \
 those of an answer that is not `complete` have a placeholder, such as `N` or `FILE`.
 

@@ -223,6 +223,7 @@ mapping-contest = The vote “{ $contest }” is called “{ $called }” in the
 mapping-where = Only rows with one of these texts in { $column }: { $texts }.
 mapping-check = These rows were only compared with the count.
 mapping-text = “{ $text }”
+mapping-withheld = texts on ballots that are not published
 mapping-column = column { $position }
 mapping-row = row { $position }
 mapping-name = name of the file

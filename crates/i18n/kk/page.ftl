@@ -166,6 +166,7 @@ mapping-contest = «{ $contest }» дауыс беруі файлда «{ $calle
 mapping-where = Тек мына орында осы мәтіндердің бірі тұрған жолдар: { $column }; мәтіндер: { $texts }.
 mapping-check = Бұл жолдар санаумен тек салыстырылды.
 mapping-text = «{ $text }»
+mapping-withheld = бюллетеньдердегі жарияланбайтын жазулар
 mapping-column = { $position }-баған
 mapping-row = { $position }-жол
 mapping-name = файлдың аты

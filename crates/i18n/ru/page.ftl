@@ -246,6 +246,7 @@ mapping-contest = Голосование «{ $contest }» называется �
 mapping-where = Только строки, где { $column } содержит один из текстов: { $texts }.
 mapping-check = Эти строки только сверены с подсчётом.
 mapping-text = «{ $text }»
+mapping-withheld = надписи в бюллетенях, которые не публикуются
 mapping-column = столбец { $position }
 mapping-row = строка { $position }
 mapping-name = имя файла

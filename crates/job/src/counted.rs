@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use saylau_i18n::message::msg;
-use saylau_ingest::{Check, Digests, Loaded};
+use saylau_ingest::{Check, Digests, Loaded, check_weights_secret};
 use saylau_record::certification::Certification;
 use saylau_sources::input::InputPath;
 use saylau_tally::secrecy::StationGroup;
@@ -58,25 +58,29 @@ impl Election {
             Some(folder) => resolved.decide_stored(folder)?,
             None => resolved.decide_drafted()?,
         };
-        let (is_provisional, merges_small) = (self.settings.is_provisional, self.settings.merges_small());
-        let decided = Arc::new(decided);
-        let counted = Counted {
-            decided,
-            reading,
-            origin,
-            is_provisional,
-            merges_small,
-            kept: Vec::new(),
-            may_reveal: false,
-            max_bytes: self.settings.max_bytes,
-        };
+        let counted = self.counted(decided, reading, origin);
         let Loaded { secrecy, counts, .. } = &counted.decided.loaded;
         let has_stations = counts.iter().any(|count| count.stations.len() > 1);
-        if merges_small == Some(true) && has_stations && secrecy.min_ballots.iter().all(|minimum| *minimum == 0) {
+        if counted.merges_small == Some(true) && has_stations && secrecy.min_ballots.iter().all(|minimum| *minimum == 0)
+        {
             let message = msg!("merge-needs-minimum");
             return Err(counted.adapt_error(Error::from(message).with_needs_toml(true)).with_reading(counted.reading));
         }
+        counted.check_weights()?;
         counted.protect(self.settings.holds_small)
+    }
+
+    pub(crate) fn counted(&self, decided: Decided, reading: Reading, origin: Origin) -> Counted {
+        Counted {
+            decided: Arc::new(decided),
+            reading,
+            origin,
+            is_provisional: self.settings.is_provisional,
+            merges_small: self.settings.merges_small(),
+            kept: Vec::new(),
+            may_reveal: false,
+            max_bytes: self.settings.max_bytes,
+        }
     }
 
     /// Reads the input files and returns how they were interpreted, without certifying a result.
@@ -216,6 +220,16 @@ impl Counted {
     /// Returns the same errors as [`certification`](Self::certification).
     pub fn is_undecided(&self) -> Result<bool, Error> {
         Ok(!self.is_provisional && !self.certification()?.can_be_certified())
+    }
+
+    /// Asks before a result is made whose totals show how everybody voted.
+    fn check_weights(&self) -> Result<(), Error> {
+        let loaded = &self.decided.loaded;
+        if loaded.secrecy.weighted.exposed().is_empty() || self.is_undecided()? {
+            return Ok(());
+        }
+        check_weights_secret(loaded, &self.certification()?.secrecy)
+            .map_err(|question| Error::from(question).with_reading(self.reading.clone()))
     }
 
     /// Returns the plan if the election has no folder on disk yet.

@@ -38,7 +38,9 @@ pub(crate) fn plan_files(request: &Request) -> Result<Plan, ImportError> {
         is_paper_of_first_round: request.details.is_runoff && paper.len() > 2,
         ..request.for_importer(&votes, &paper)
     })?;
-    let mut plan = Editor::amend(Plan::imported(imported, &request), &request)?;
+    let mut plan = Plan::imported(imported, &request);
+    plan.keep_voters_out_of_id(&request)?;
+    let mut plan = Editor::amend(plan, &request)?;
     plan.count.iter().try_for_each(check_voters)?;
     plan.reading.notes.extend(request.other_law_note());
     plan.piped = piped;

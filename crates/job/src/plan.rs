@@ -112,6 +112,17 @@ impl Plan {
         Ok(std::mem::replace(&mut self.toml, text) != self.toml)
     }
 
+    /// Replaces an identifier that was taken from the name of one voter's file.
+    pub(crate) fn keep_voters_out_of_id(&mut self, request: &Request) -> Result<(), Error> {
+        let has_personal_files = self.count.as_ref().is_ok_and(|loaded| !loaded.secrecy.personal_files.is_empty());
+        if has_personal_files && request.choices.id.is_none() {
+            "election".clone_into(self.draft.format.id.get_mut());
+            self.write_text()?;
+            self.count = self.recount(request);
+        }
+        Ok(())
+    }
+
     /// Returns `true` if the input is ballots or the responses to a form.
     pub fn has_ballots(&self) -> bool {
         self.has_explicit_papers.is_some()

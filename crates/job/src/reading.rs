@@ -168,12 +168,17 @@ impl Column {
 #[doc(hidden)]
 impl Reading {
     pub fn from_plan(plan: &Plan) -> Self {
+        Self::from_parts(plan, &plan.reading, plan.count.as_ref().ok())
+    }
+
+    /// Creates the reading of `plan` from a description of its files and from its count.
+    pub(crate) fn from_parts(plan: &Plan, described: &import::Reading, loaded: Option<&Loaded>) -> Self {
         let privacy_note = msg!("folder-reveals-voters");
-        let counted = plan.count.as_ref().map_or_default(Self::from_loaded);
-        let described = Self::from(&plan.reading);
+        let counted = loaded.map_or_default(Self::from_loaded);
+        let described = Self::from(described);
         Self {
             notes: plan.names_voters.then_some(privacy_note).into_iter().collect(),
-            has_explicit_papers: if plan.count.is_ok() { plan.has_explicit_papers } else { None },
+            has_explicit_papers: loaded.and(plan.has_explicit_papers),
             loose_ends: counted.loose_ends.into_iter().chain(described.loose_ends).collect(),
             names_voters: plan.names_voters,
             papers: counted.papers,

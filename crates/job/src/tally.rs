@@ -2,18 +2,21 @@
 
 use std::fmt;
 use std::path::Path;
+use std::sync::Arc;
 
 use saylau_i18n::message::msg;
 use saylau_ingest::{Digests, Loaded};
 use saylau_report::{Documents, Grouping, Table, outcome_table, who_won};
 use saylau_tally::Kind;
+use saylau_tally::secrecy::Policy;
 use saylau_tally::text::Language;
 
+use crate::counted::Origin;
 use crate::groups::table_by;
 use crate::options::request::Decisions;
 use crate::paths::is_election_folder;
 use crate::validate::{check_duplicate_ballots, require_complete, require_rule_and_date};
-use crate::{Decided, Election, Error, Finding, Plan, Purpose, is_contradicted};
+use crate::{Counted, Decided, Election, Error, Finding, Plan, Purpose, Reading, is_contradicted};
 
 /// The count of an election and, if it has a rule, its outcome. Unlike an [`ElectionResult`](crate::ElectionResult), it
 /// has no files and cannot be verified.
@@ -22,6 +25,16 @@ pub struct Tally {
     plan: Plan,
     loaded: Loaded,
     documents: Option<Documents>,
+}
+
+/// The outcome of a count, for which no result is written.
+pub struct Unsaved {
+    /// The documents that a result would have.
+    pub documents: Documents,
+    /// What a result would hide.
+    pub policy: Policy,
+    /// The count to show in place of that of the files, if the election folder holds small stations back.
+    pub held: Option<Loaded>,
 }
 
 impl Election {
@@ -42,7 +55,12 @@ impl Election {
         if is_contradicted(&loaded) {
             return Err(Error::contradicted(&loaded));
         }
-        let documents = wants_outcome.then(|| self.decide_unsaved(&plan, loaded.clone())).transpose()?;
+        let (loaded, documents) = if wants_outcome {
+            let Unsaved { documents, held, .. } = self.decide_unsaved(&plan, loaded.clone())?;
+            (held.unwrap_or(loaded), Some(documents))
+        } else {
+            (loaded, None)
+        };
         Ok(Tally { election: self.clone(), plan, loaded, documents })
     }
 }
@@ -83,13 +101,27 @@ impl Election {
     ///
     /// # Errors
     ///
-    /// Returns an error if the plan lacks a setting, or the law cannot be applied to the count.
-    pub fn decide_unsaved(&self, plan: &Plan, loaded: Loaded) -> Result<Documents, Error> {
+    /// Returns an error if the plan lacks a setting, the law cannot be applied to the count, or its difference from an
+    /// earlier result of the election folder would reveal a vote.
+    pub fn decide_unsaved(&self, plan: &Plan, loaded: Loaded) -> Result<Unsaved, Error> {
         require_complete(plan)?;
         let decided = Decided::from_loaded(Path::new(""), loaded, self.settings.edition)?;
-        let provisional = !decided.certification(false)?.can_be_certified();
-        let certification = decided.certification(provisional)?.with_merging(self.settings.merges_small());
-        Ok(Documents::of(&certification)?.taken_as_complete())
+        let is_provisional = !decided.certification(false)?.can_be_certified();
+        let folder = self.resolve()?.files.iter().find(|path| is_election_folder(path)).cloned();
+        // The figures must reveal nothing beside those that the folder's results have published.
+        let (decided, kept) = if let Some(folder) = folder {
+            let counted =
+                Counted { is_provisional, ..self.counted(decided, Reading::default(), Origin::Stored(folder)) };
+            let Counted { decided, kept, .. } = counted.protect(self.settings.holds_small)?;
+            (decided, kept)
+        } else {
+            (Arc::new(decided), Vec::new())
+        };
+        let mut certification = decided.certification(is_provisional)?.with_merging(self.settings.merges_small());
+        certification.secrecy.kept = kept;
+        let held = (!certification.secrecy.held.is_empty()).then(|| decided.loaded.clone());
+        let documents = Documents::of(&certification)?.taken_as_complete();
+        Ok(Unsaved { documents, policy: certification.secrecy, held })
     }
 }
 
@@ -118,7 +150,7 @@ impl Tally {
         Ok(self.grouping().add_up(Language::English)?.table())
     }
 
-    /// Works like [`ElectionResult::by`](crate::ElectionResult::by). Without a rule, small groups are not merged.
+    /// Works like [`ElectionResult::by`](crate::ElectionResult::by).
     ///
     /// # Errors
     ///

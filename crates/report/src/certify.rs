@@ -4,6 +4,7 @@ use std::fs::{self, OpenOptions};
 use std::io;
 use std::path::{Path, PathBuf};
 
+use saylau_ingest::check_weights_secret;
 use saylau_ingest::{Count, Undecided};
 use saylau_record::certification::Certification;
 use saylau_record::disk::staging::{self, Staging};
@@ -51,13 +52,16 @@ pub enum CertifyError {
 ///
 /// # Errors
 ///
-/// Returns an error if a finding is blocking, the outcome is unresolved, or the count has no digests.
+/// Returns an error if a finding is blocking, the outcome is unresolved, the count has no digests, or its weights give
+/// every vote away and the option `confirm` is not `weights-reveal`.
 pub fn certify(count: &Count) -> Result<Report<'_>, CertifyError> {
     let certification = crate::certification(count.decided(), None, false)?;
     if !certification.can_be_certified() {
         return Err(CertifyError::Refused(refusal_reasons(&certification)));
     }
     count.outcomes().map_err(CertifyError::Law)?;
+    check_weights_secret(count.loaded(), &certification.secrecy)
+        .map_err(|question| CertifyError::Refused(vec![question.to_string()]))?;
     if certification.sources.iter().any(|source| source.sha256.is_empty()) {
         return Err(CertifyError::NoDigests);
     }

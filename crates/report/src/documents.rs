@@ -19,19 +19,19 @@ use saylau_record::proof::tree;
 use saylau_record::reading::Stored;
 use saylau_record::record::{Digests, FORMAT, Record, read_record_at};
 use saylau_record::secrecy::disclosure::{self, Disclosed};
-use saylau_record::secrecy::merge::merge;
-use saylau_record::secrecy::{self, MergedRow, Secrecy};
+use saylau_record::secrecy::merge::rows_to_publish;
+use saylau_record::secrecy::{self, Secrecy};
 use saylau_record::tables::{rejected_csv, results_csv};
 use saylau_record::{annulments, digest, parts, replaced};
 use saylau_tally::annulment::AnnulledStation;
 use saylau_tally::count::{ContestCount, ContestSums};
 use saylau_tally::election::Contest;
-use saylau_tally::finding::{Code, Finding, SetAside, Severity};
+use saylau_tally::finding::{Code, Finding, Severity};
 use saylau_tally::law::deputies::ListDeputies;
-use saylau_tally::secrecy::Merging;
 use saylau_tally::text::Id;
 use sha2::{Digest, Sha256};
 
+use crate::public::{Inputs, PublicInputs};
 use crate::{findings_csv, html, outcome_csv};
 
 /// The folder layout of an election result.
@@ -140,10 +140,8 @@ impl Documents {
     /// Returns the same errors as [`of`](Self::of).
     pub fn sharing(certification: &Certification, shared: Option<SharedCounts>) -> Result<Self, Error> {
         let policy = &certification.secrecy;
-        let (counts, merged) = rows_to_publish(certification, ordered_counts(certification)?)?;
+        let (counts, merged) = rows_to_publish(certification.election, ordered_counts(certification)?, policy)?;
         let sums = sum_counts(certification, &counts)?;
-        let findings = secrecy::silence(certification.findings, certification.sources, certification.mappings);
-        let mut findings = secrecy::withhold(&findings, &merged);
         let mut late_findings = secrecy_findings(certification, &counts)?;
         late_findings.extend(rare_path_findings(certification, &sums));
         let lists = if certification.provisional { &[] } else { certification.lists };
@@ -154,27 +152,18 @@ impl Documents {
         late_findings
             .extend(deputies.iter().map(ListDeputies::finding).filter(|finding| finding.severity > Severity::Note));
         let parts = parts::publish(certification.parts, &merged);
-        findings.extend(late_findings.iter().cloned());
         let min_ballots = certification.bounds().map(|(_, bound)| bound).collect();
         let election = annulments::publish(certification.election, policy, &merged);
         let withholds_annulled =
             election.contests.iter().flat_map(Contest::annulled_stations).any(AnnulledStation::is_withheld);
         let (names_voters, held) = (policy.names_voters, policy.held.clone());
         let secrecy = Secrecy { merged, min_ballots, names_voters, withholds_annulled, held };
+        let PublicInputs { mut findings, set_aside, sources, mappings } =
+            Inputs::from(certification).publish(&secrecy, policy);
+        findings.extend(late_findings.iter().cloned());
         let ordered = findings_csv::sort_findings(&findings, certification.acceptances);
         let findings = findings_csv::write(&ordered, Some(certification.election))?;
-        let rejected = if secrecy.withholds_inputs() {
-            // A rejected row may name a voter, or contain the figures of a merged station under a different name.
-            let without_text = |row: &SetAside| SetAside { row: String::new(), ..row.clone() };
-            rejected_csv::write(&certification.set_aside.iter().map(without_text).collect::<Vec<_>>())?
-        } else {
-            rejected_csv::write(certification.set_aside)?
-        };
-        let mut sources = certification.sources.to_vec();
-        sources.sort();
-        if secrecy.withholds_inputs() {
-            secrecy::withhold_digests(&mut sources, policy.definition_has_digests);
-        }
+        let rejected = rejected_csv::write(&set_aside)?;
         let inputs = digest::list_sources(&sources);
         let rows_set_aside = certification.set_aside.len() as u64;
         let correct = |all| {
@@ -210,7 +199,7 @@ impl Documents {
             completes: certification.completes.clone(),
             corrections,
             sources,
-            mappings: certification.mappings.to_vec(),
+            mappings,
             digests: Digests {
                 results_csv: String::new(),
                 findings_csv: digest::sha256(&findings),
@@ -335,23 +324,6 @@ pub(crate) fn render_page(record: &Record, results: &[u8], signed: &[Id]) -> Res
 
 fn overflow(contest: &Contest) -> Error {
     Error::Overflow { contest: contest.id.to_string() }
-}
-
-/// Returns the rows to publish. Those that reveal how someone voted are merged if the secrecy policy says so.
-fn rows_to_publish<'a>(
-    certification: &Certification,
-    counts: Vec<Cow<'a, ContestCount>>,
-) -> Result<(Vec<Cow<'a, ContestCount>>, Vec<MergedRow>), Error> {
-    let (policy, mut rows, mut all) = (&certification.secrecy, Vec::new(), Vec::new());
-    for (index, ((contest, bound), count)) in certification.bounds().zip(counts).enumerate() {
-        let merging = policy.merging.get(index).copied().unwrap_or(Merging::Off);
-        let (count, merged) = merge(contest, &count, (merging, bound), policy)
-            .map_err(|_| overflow(contest))?
-            .map_or((count, Vec::new()), |(count, merged)| (Cow::Owned(count), merged));
-        rows.push(count);
-        all.extend(merged);
-    }
-    Ok((rows, all))
 }
 
 /// Returns a finding for each published row that still reveals how someone voted.

@@ -46,6 +46,7 @@ mod outcome_csv;
 #[cfg(feature = "pdf")]
 mod pdf;
 mod protocol;
+mod public;
 mod releases;
 mod shell;
 mod signing;
@@ -85,6 +86,7 @@ pub use self::{
     html::{audit_slips, composition_page},
     observed::Observation,
     outcome_csv::outcome_table,
+    public::{Inputs, PublicInputs, withhold_filter},
     shell::shell_word,
     signing::{SignWith, Signed, ToSign, write_page},
     terminal::audit::{render_audit, render_audit_plan, render_audit_stations},

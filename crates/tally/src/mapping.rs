@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::count::Account;
+use crate::finding::Source;
 use crate::text::Id;
 
 /// The meaning of each column of an input file. Files with the same columns share a mapping.
@@ -68,6 +69,16 @@ impl Mapping {
             weight_decimals: None,
         }
     }
+
+    /// Returns `true` if the rows are ballots, and not totals or stations.
+    pub fn has_ballots(&self) -> bool {
+        matches!(self.layout, Layout::Choice | Layout::Marks | Layout::Cvr)
+    }
+}
+
+/// Returns `true` if ballots were read from `source`, which refers to `mappings`.
+pub fn has_ballots(source: &Source, mappings: &[Mapping]) -> bool {
+    source.mappings.iter().filter_map(|index| mappings.get(usize::try_from(*index).ok()?)).any(Mapping::has_ballots)
 }
 
 /// Returns the decimal places in whose units all votes of an election are counted, or 0 unless all are weighted alike.

@@ -4,7 +4,9 @@
 //! Station figures are published so that anyone can add them up. If a station has very few ballots, or all of them are
 //! for one option, those figures also reveal individual votes.
 
-use std::collections::BTreeMap;
+mod weights;
+
+use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
@@ -13,6 +15,8 @@ use crate::election::{Contest, ContestKind, Election};
 use crate::finding::{Code, Finding, Severity};
 use crate::outcome::Value;
 use crate::text::Id;
+
+pub use self::weights::{WeightedBallots, Weights};
 
 /// The codes of all findings that [`disclosures`] can return.
 pub const CODES: [Code; 2] = [Code::FewBallots, Code::OneChoice];
@@ -42,7 +46,8 @@ impl Merging {
     }
 }
 
-fn is_custom(contest: &Contest) -> bool {
+/// Returns `true` if `contest` follows a rule of one's own, and not the law.
+pub fn is_custom(contest: &Contest) -> bool {
     matches!(contest.kind, ContestKind::Custom(_))
 }
 
@@ -58,36 +63,6 @@ pub struct StationGroup {
     pub stations: Vec<Id>,
 }
 
-/// The number of ballots at each station whose figures are sums of weights.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct WeightedBallots(BTreeMap<(Id, Id, Id), u64>);
-
-impl WeightedBallots {
-    /// Records the ballots of a station. A station that voted twice keeps the smaller number.
-    pub fn insert(&mut self, contest: &Id, constituency: &Id, station: &Id, ballots: u64) {
-        let known = self.0.entry((contest.clone(), constituency.clone(), station.clone())).or_insert(ballots);
-        *known = ballots.min(*known);
-    }
-
-    /// Returns the ballots of a station, if its figures are weights.
-    pub fn get(&self, contest: &Id, constituency: &Id, station: &Id) -> Option<u64> {
-        self.0.get(&(contest.clone(), constituency.clone(), station.clone())).copied()
-    }
-
-    /// Returns `true` if all `stations` are weighted, and have some ballots but fewer than `min_ballots` together.
-    fn are_few<'s>(
-        &self,
-        (contest, constituency): (&Id, &Id),
-        stations: impl IntoIterator<Item = &'s Id>,
-        min_ballots: u64,
-    ) -> bool {
-        let add = |sum: u64, station: &Id| {
-            sum.checked_add(self.get(contest, constituency, station)?).filter(|sum| *sum < min_ballots)
-        };
-        !self.0.is_empty() && stations.into_iter().try_fold(0, add).is_some_and(|ballots| ballots > 0)
-    }
-}
-
 /// Decides whether the sum of some stations of a constituency reveals a vote.
 pub struct RevealTest<'a> {
     contest: &'a Contest,
@@ -95,6 +70,8 @@ pub struct RevealTest<'a> {
     options: Vec<&'a Id>,
     min_ballots: u64,
     weighted: &'a WeightedBallots,
+    /// Whether the constituency's own total gives every vote away, so that merging hides no weights.
+    is_exposed: bool,
 }
 
 impl<'a> RevealTest<'a> {
@@ -102,7 +79,8 @@ impl<'a> RevealTest<'a> {
     pub fn new(contest: &'a Contest, constituency: &'a Id, min_ballots: u64, policy: &'a Policy) -> Self {
         let options = contest.constituency(constituency).into_iter().flat_map(|paper| paper.options.iter());
         let options = options.map(|option| &option.id).collect();
-        Self { contest, constituency, options, min_ballots, weighted: &policy.weighted }
+        let is_exposed = policy.weighted.exposed().contains(&(contest.id.clone(), constituency.clone()));
+        Self { contest, constituency, options, min_ballots, weighted: &policy.weighted, is_exposed }
     }
 
     /// Returns `true` if `count`, the sum of `stations`, reveals a vote.
@@ -111,8 +89,20 @@ impl<'a> RevealTest<'a> {
     ///
     /// Returns an error if a sum of the figures overflows `u64`.
     pub fn reveals<'s>(&self, stations: impl IntoIterator<Item = &'s Id>, count: &Count) -> Result<bool, Overflow> {
-        Ok(self.weighted.are_few((&self.contest.id, self.constituency), stations, self.min_ballots)
-            || !disclosures(count, &self.options, self.contest.votes_each, self.min_ballots)?.is_empty())
+        let weights = self.weighted.sum((&self.contest.id, self.constituency), stations, self.min_ballots);
+        self.reveals_ballots(count, &weights.unwrap_or_default())
+    }
+
+    /// Returns `true` if `count` reveals a vote. `weights` are its ballots if they are weighted, and otherwise empty.
+    ///
+    /// # Errors
+    ///
+    /// Returns an error if a sum of the figures overflows `u64`.
+    pub fn reveals_ballots(&self, count: &Count, weights: &Weights) -> Result<bool, Overflow> {
+        let (min_ballots, votes_each) = (self.min_ballots, self.contest.votes_each);
+        Ok((1..min_ballots).contains(&weights.ballots())
+            || !disclosures(count, &self.options, votes_each, min_ballots)?.is_empty()
+            || (min_ballots > 0 && !self.is_exposed && weights.give_votes_away(count, votes_each)))
     }
 }
 
@@ -138,6 +128,8 @@ pub struct Policy {
     pub weighted: WeightedBallots,
     /// Whether an input shows who cast each ballot.
     pub names_voters: bool,
+    /// The inputs with so few ballots that their names may be those of voters.
+    pub personal_files: BTreeSet<String>,
     /// Whether `election.toml` contains the digest of an input, so that its own digest is just as sensitive.
     pub definition_has_digests: bool,
 }
@@ -163,6 +155,11 @@ impl Policy {
             min_change_ballots: configured.unwrap_or(LEAST_BALLOTS),
             ..Self::default()
         }
+    }
+
+    /// Returns `true` if the rows of any contest are merged when they would reveal a vote.
+    pub fn merges(&self) -> bool {
+        self.merging.iter().any(|merging| *merging != Merging::Off)
     }
 }
 

@@ -32,15 +32,16 @@ pub(crate) struct OutcomeArgs {
 }
 
 impl OutcomeArgs {
-    /// Returns an error if `--page` names a PDF file, or is missing although another option needs it.
-    pub(crate) fn validate_page(&self, has_groups: bool) -> Result<(), Failure> {
+    /// Returns an error if `--page` names a PDF file, or is missing although another option needs it. `has_places` says
+    /// that other output depends on how stations are merged.
+    pub(crate) fn validate_page(&self, has_places: bool) -> Result<(), Failure> {
         if self.page.as_deref().and_then(Path::extension).is_some_and(|extension| extension.eq_ignore_ascii_case("pdf"))
         {
             return Err(msg!("page-must-be-html").into());
         }
         if let Some(flag) = self.secrecy.flag()
             && self.page.is_none()
-            && !has_groups
+            && !has_places
         {
             return Err(msg!("flag-requires-page", flag).into());
         }

@@ -1,37 +1,38 @@
 //! `saylau tally`: counts files of ballots or protocols, or an election folder, without writing a result.
 
-use std::collections::{BTreeMap, BTreeSet};
+mod data;
+
+use std::collections::BTreeSet;
 use std::ffi::OsString;
-use std::io::{self, BufWriter, Write};
+use std::io::{self, Write};
 use std::path::PathBuf;
 
 use clap::ValueEnum;
 use rayon::prelude::*;
 use saylau_i18n::message::{Message, msg};
 use saylau_i18n::{Words, numbers, tr};
-use saylau_ingest::{Digests, Loaded};
+use saylau_ingest::{Digests, Loaded, check_weights_secret};
 use saylau_job::validate::{check_duplicate_ballots, require_second_date};
-use saylau_job::{Plan, Purpose, Question, Reading, contradicts_count, has_unread_rows, is_contradicted};
-use saylau_record::record::Record;
-use saylau_record::tables::cell::escape;
-use saylau_report::{
-    Abstentions, Breakdown, Documents, FindingMessage, Grouping, finding_messages, outcome_table, rctab_summaries,
+use saylau_job::{
+    Plan, Purpose, Question, Reading, Shown, Unsaved, contradicts_count, has_unread_rows, is_contradicted,
 };
-use saylau_tally::count::{Account, ContestCount, Count, StationCount};
+use saylau_report::{
+    Abstentions, Documents, FindingMessage, Grouping, finding_messages, outcome_table, rctab_summaries,
+};
+use saylau_tally::count::{Account, ContestCount, Count};
 use saylau_tally::election::{BallotOption, Constituency, Contest};
 use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::mapping::weight_decimals;
-use saylau_tally::text::{Id, Language, is_control, visible};
-use serde::{Serialize, Serializer};
-use serde_json::json;
+use saylau_tally::text::{Language, is_control, visible};
 
+use self::data::{write_csv, write_json};
 use super::outcome::{OutcomeArgs, write_page};
 use crate::arguments::LangArg;
 use crate::exit::{Exit, Failure};
 use crate::terminal::advice;
 use crate::terminal::messages::{MessageFormat, print_row_findings};
 use crate::terminal::output::{eprint, print, quiet, stdout};
-use crate::terminal::reading::{input_summary, plan_lines, reading_json};
+use crate::terminal::reading::input_summary;
 
 const EXAMPLE: &str = "\
 Examples:
@@ -82,13 +83,13 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
     let Arguments { files, outcome, lang, .. } = arguments;
     let is_stored = files.iter().any(|file| file.join("election.toml").is_file());
     let by = arguments.by.as_deref();
-    outcome.validate_page(by.is_some())?;
+    let output_format = if arguments.json { Format::Json } else { arguments.format };
+    outcome.validate_page(by.is_some() || is_stored || matches!(output_format, Format::Csv | Format::Json))?;
     let election = outcome.secrecy.add_to(outcome.election_args.election(files));
     let shows_date =
         outcome.page.is_some() || (matches!(arguments.format, Format::Rctab) && election.choices().decides());
     let wants_outcome = election.wants_outcome(shows_date || (outcome.steps && !election.choices().decides()))?;
-    let (words, output_format) =
-        (Words::new((*lang).into()), if arguments.json { Format::Json } else { arguments.format });
+    let words = Words::new((*lang).into());
     check_format(output_format, arguments, is_stored, wants_outcome)?;
     let purpose = if wants_outcome { Purpose::Outcome } else { Purpose::Sums };
     let is_detailed = wants_outcome || matches!(output_format, Format::Json);
@@ -99,26 +100,34 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
         require_second_date(&plan)?;
     }
     let to_decide = if wants_outcome { plan.count.as_ref().ok().cloned() } else { None };
-    let reading = if is_detailed { Reading::from_plan(&plan) } else { Reading::default() };
+    let reading = if wants_outcome { Reading::from_plan(&plan) } else { Reading::default() };
     let loaded = plan.sums()?;
     check_duplicate_ballots(&loaded)?;
     let all_files = outcome.election_args.ballots.with_second_round(files);
-    let decide = |loaded| -> Result<_, Failure> {
-        let documents = election.decide_unsaved(&plan, loaded)?;
-        outcome.page.iter().try_for_each(|page| write_page(&documents.standalone_page()?, page, &all_files))?;
-        Ok(documents)
+    let decide = |count| -> Result<_, Failure> {
+        let unsaved = election.decide_unsaved(&plan, count)?;
+        if let Some(page) = &outcome.page {
+            check_weights_secret(&loaded, &unsaved.policy)?;
+            write_page(&unsaved.documents.standalone_page()?, page, &all_files)?;
+        }
+        Ok(unsaved)
     };
     let decided = to_decide.map(decide).transpose();
     match format {
         MessageFormat::Text => {
             if let (Ok(Some(decided)), false) = (&decided, quiet()) {
-                eprint(&(input_summary(&all_files, &reading, decided.record(), words.language()) + "\n"))?;
+                eprint(&(input_summary(&all_files, &reading, decided.documents.record(), words.language()) + "\n"))?;
             }
             print_input_report(&plan, &loaded, wants_outcome, &words)?;
         }
         MessageFormat::Json => print_row_findings(&loaded.findings, &loaded.set_aside, words.language(), format)?,
     }
-    let decided = decided?;
+    let merges_small = outcome.secrecy.merges_small();
+    let (decided, policy, loaded) = match decided? {
+        Some(Unsaved { documents, policy, held }) => (Some(documents), Some(policy), held.unwrap_or(loaded)),
+        None => (None, merges_small.unwrap_or(by.is_some()).then(|| loaded.secrecy.clone()), loaded),
+    };
+    let shown = || Shown::new(&loaded, policy.as_ref());
     // With a rule, the outcome says what is missing from the figures.
     if decided.is_none() && has_unread_rows(&loaded) {
         return Ok(Exit::Undecided);
@@ -127,8 +136,7 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
     // An unfinished ranked count has no summary.
     let exit = Exit::undecided_if(is_contradicted(&loaded) || summaries.contains(&None));
     let record = decided.as_ref().map(Documents::record);
-    let grouping =
-        Grouping { loaded: &loaded, by, groups: &loaded.groups, record, merges_small: outcome.secrecy.merges_small() };
+    let grouping = Grouping { loaded: &loaded, by, groups: &loaded.groups, record, merges_small };
     let language = if matches!(output_format, Format::Table) { words.language() } else { Language::English };
     let breakdown = by.map(|_| grouping.add_up(language)).transpose()?;
     let mut out = stdout();
@@ -144,11 +152,11 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
         (Format::Csv, decided) => {
             match &breakdown {
                 Some(breakdown) => out.write_all(&breakdown.table().to_csv())?,
-                None => write_csv(&mut out, &loaded)?,
+                None => write_csv(&mut out, &shown()?)?,
             }
             decided.iter().try_for_each(eprint_outcome)?;
         }
-        (Format::Json, _) => write_json(&mut out, (&plan, &reading), &loaded, record, breakdown.as_ref())?,
+        (Format::Json, _) => write_json(&mut out, &plan, &shown()?, record, breakdown.as_ref())?,
         (Format::Outcome, Some(decided)) => {
             out.write_all(&outcome_table(decided.record()).to_csv())?;
             out.flush()?;
@@ -164,9 +172,8 @@ pub(crate) fn run(arguments: &Arguments, raw_args: &[OsString], format: MessageF
     if let (Format::Table, Some(breakdown)) = (output_format, &breakdown) {
         write!(out, "\n{}", breakdown.text())?;
     }
-    if let Some(record) = record
-        && let Some(next) = advice::for_questions(&Question::from_results(&record.election, &record.results), raw_args)
-    {
+    let questions = record.map_or_default(|record| Question::from_results(&record.election, &record.results));
+    if let Some(next) = advice::for_questions(&questions, raw_args) {
         let next = format!("\n{}\n", next.get(words.language()));
         match (output_format, format) {
             (Format::Table, _) => print(&next)?,
@@ -368,127 +375,4 @@ fn describe_lead(options: &[(&BallotOption, &u64)], words: &Words) -> Option<Str
 fn accounts(count: &Count) -> impl Iterator<Item = (Account, u64)> {
     let reported = |account: Account| Some((account, count.account(account)?));
     Account::ALL.into_iter().filter_map(reported).filter(|(_, figure)| *figure > 0)
-}
-
-/// Writes CSV with one row per station and option or account.
-fn write_csv(out: impl Write, loaded: &Loaded) -> io::Result<()> {
-    let mut writer = csv::Writer::from_writer(out);
-    writer.write_record(["contest", "constituency", "station", "option", "votes"])?;
-    for (contest, counted) in loaded.election.contests.iter().zip(&loaded.counts) {
-        for station in &counted.stations {
-            let Some(constituency) = contest.constituency(&station.constituency) else { continue };
-            let place = [contest.title.get(Language::English), constituency.id.as_str(), station.station.as_str()];
-            let options = constituency.options.iter().zip(&station.count.votes);
-            let options = options.map(|(option, votes)| (option.name.get(Language::English).to_owned(), *votes));
-            let accounts = accounts(&station.count);
-            let accounts =
-                accounts.map(|(account, figure)| (format!("({})", account.name().replace('_', " ")), figure));
-            for (name, figure) in options.chain(accounts) {
-                let cells = place.into_iter().chain([name.as_str()]).map(|cell| sanitise(&escape(cell)));
-                writer.write_record(cells.chain([figure.to_string()]))?;
-            }
-        }
-    }
-    writer.flush()
-}
-
-/// The totals of a contest in JSON output.
-#[derive(Serialize)]
-struct ContestJson<'l, S> {
-    accounts: BTreeMap<&'static str, u64>,
-    options: Vec<OptionJson<'l>>,
-    stations: S,
-    title: String,
-}
-
-#[derive(Serialize)]
-struct OptionJson<'l> {
-    name: &'l str,
-    votes: u64,
-}
-
-#[derive(Serialize)]
-struct StationJson<'l> {
-    accounts: BTreeMap<&'static str, u64>,
-    station: &'l Id,
-    votes: &'l [u64],
-}
-
-/// A sequence that is generated during serialisation, because it may have millions of items.
-struct LazySeq<F>(F);
-
-impl<I: Iterator<Item: Serialize>, F: Fn() -> I> Serialize for LazySeq<F> {
-    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        serializer.collect_seq((self.0)())
-    }
-}
-
-fn write_json(
-    out: impl Write,
-    (plan, reading): (&Plan, &Reading),
-    loaded: &Loaded,
-    record: Option<&Record>,
-    breakdown: Option<&Breakdown>,
-) -> Result<(), Failure> {
-    let accounts = |count: &Count| {
-        let reported = Account::ALL.into_iter().filter_map(|account| Some((account.name(), count.account(account)?)));
-        reported.collect()
-    };
-    let sums = constituency_totals(loaded)?;
-    let contests = LazySeq(|| {
-        sums.iter().map(|(contest, constituency, count)| {
-            let options = constituency.options.iter().zip(&count.votes);
-            ContestJson {
-                accounts: accounts(count),
-                options: options
-                    .map(|(option, votes)| OptionJson { name: option.name.get(Language::English), votes: *votes })
-                    .collect(),
-                stations: LazySeq(|| {
-                    let counted = loaded.counts.iter().filter(|counted| counted.contest == contest.id);
-                    let stations = counted.flat_map(|counted| &counted.stations);
-                    let stations = stations.filter(|station| station.constituency == constituency.id);
-                    stations.map(|StationCount { station, count, .. }| StationJson {
-                        accounts: accounts(count),
-                        station,
-                        votes: &count.votes,
-                    })
-                }),
-                title: match &loaded.election.contests[..] {
-                    // Give a table's districts the same titles whether or not a rule combines them into one contest.
-                    [only] if plan.has_new_totals() && only.constituencies.len() > 1 => {
-                        constituency.name.get(Language::English).to_owned()
-                    }
-                    _ => title(contest, constituency, Language::English),
-                },
-            }
-        })
-    });
-    let mut fields = json!({
-        "assumed": plan.assumptions(Language::English),
-        "expected": loaded.expected,
-        "findings": loaded.findings,
-        "read": reading_json(reading, Language::English),
-        "reading": plan_lines(plan, Language::English),
-        "set_aside": loaded.set_aside,
-        "sources": loaded.sources,
-    });
-    if let Some(breakdown) = breakdown {
-        fields["groups"] = breakdown.table().to_json();
-    }
-    if let Some(record) = record {
-        fields["results"] = serde_json::to_value(&record.results).map_err(io::Error::from)?;
-        fields["provisional"] = record.provisional.into();
-        fields["state"] = record.state_name().into();
-        if record.is_what_if() {
-            fields["what_if"] = true.into();
-        }
-    }
-    let mut out = BufWriter::with_capacity(1 << 16, out);
-    write!(out, "{{\"contests\":")?;
-    serde_json::to_writer(&mut out, &contests).map_err(io::Error::from)?;
-    for (name, value) in fields.as_object().into_iter().flatten() {
-        write!(out, ",\"{name}\":{value}")?;
-    }
-    writeln!(out, "}}")?;
-    Ok(out.flush()?)
 }

@@ -17,12 +17,7 @@ const MAX_PAPERS: usize = 12;
 /// The maximum number of files listed by name. Above this, only their number is shown.
 const MAX_NAMED_FILES: usize = 3;
 
-/// Returns the lines that describe how the files were read.
-pub(crate) fn plan_lines(plan: &Plan, language: Language) -> Vec<String> {
-    plan.reading.lines().iter().map(|line| visible(line.get(language)).into_owned()).collect()
-}
-
-/// Like [`plan_lines`], followed by the ballot papers if the files contain ballots.
+/// Returns the lines that describe how the files were read, followed by the ballot papers if the files contain ballots.
 pub(crate) fn detailed_lines(reading: &Reading, language: Language) -> Vec<String> {
     let papers = reading.has_explicit_papers().map(|is_closed| paper_lines(is_closed, reading, language));
     let lines = reading.lines(language).into_iter().map(|line| visible(line).into_owned());

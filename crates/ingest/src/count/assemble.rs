@@ -426,9 +426,10 @@ impl Assembler<'_> {
                 self.check_region(&mut sum, tally);
                 add_tally(&mut sum, tally);
             }
-            if sum.weighted > 0 && !matches!(group, SourceGroup::Check(_)) {
+            if sum.weights.ballots() > 0 && !matches!(group, SourceGroup::Check(_)) {
                 let Located { constituency, station, .. } = &sum.located;
-                self.assembled.weighted.insert(self.scope.contest_id(contest), constituency, station, sum.weighted);
+                let weights = std::mem::take(&mut sum.weights);
+                self.assembled.weighted.insert(self.scope.contest_id(contest), constituency, station, weights);
             }
             entries.entry(contest).or_default().push(StationEntry {
                 first_row: None,
@@ -536,7 +537,7 @@ fn add_tally(sum: &mut Tally, tally: &Tally) {
     sum.blank += tally.blank;
     sum.invalid += tally.invalid;
     sum.overvoted += tally.overvoted;
-    sum.weighted += tally.weighted;
+    sum.weights.add(&tally.weights);
 }
 
 /// Returns the groups of a station's tallies.
@@ -547,7 +548,7 @@ fn station_groups(first: &Tally, others: &[Tally], votes_each: u64) -> Option<Ar
     let part = |tally: &Tally| GroupCount {
         name: tally.located.group().unwrap_or_default().to_owned(),
         count: station_count(tally.clone(), votes_each).count,
-        weighted: (tally.weighted > 0).then_some(tally.weighted),
+        weights: tally.weights.clone(),
     };
     Some(Arc::new(Groups::Several(std::iter::once(first).chain(others).map(part).collect())))
 }

@@ -9,6 +9,7 @@ use saylau_manifest::{ElectionFile, SourceSettings};
 use saylau_sources::column_name::{ColumnName, FileCell};
 use saylau_sources::sheet::{Sheet, one_line};
 use saylau_tally::count::Count;
+use saylau_tally::secrecy::Weights;
 use saylau_tally::text::Id;
 
 /// The groups to which the figures of a station belong.
@@ -27,8 +28,8 @@ pub struct GroupCount {
     pub name: String,
     /// The figures as they were read, before any correction.
     pub count: Count,
-    /// The number of ballots, if the figures are sums of weights.
-    pub weighted: Option<u64>,
+    /// The ballots, if the figures are sums of weights.
+    pub weights: Weights,
 }
 
 /// The constituency, name and groups of each station of a contest whose file has the column, in the order of the count.

@@ -45,7 +45,6 @@ use saylau_sources::folder::{Bytes, Folder, digest};
 use saylau_sources::input::{InputPath, Store};
 use saylau_tally::finding::Source;
 use saylau_tally::law::Release;
-use saylau_tally::secrecy::Policy;
 
 use self::attachments::{add_originals, earlier_results, load_register, read_completed, read_previous};
 use self::election::{complete_election, mark_first_preferences};
@@ -229,7 +228,8 @@ fn count_by(
     let lines = lines::for_findings(&inputs, &files, &findings);
     sources.sort();
     let mappings = mappings.into_ordered(&mut sources);
-    let secrecy = Policy { weighted: assembled.weighted, ..secrecy::policy(toml, file, &settings, &election, &counts) };
+    let ballots = secrecy::Ballots { sources: &sources, mappings: &mappings, weighted: assembled.weighted };
+    let secrecy = secrecy::policy(toml, file, &settings, (&election, &counts), ballots);
     let Settings { decisions, commission, replaces, .. } = settings;
     Ok(Loaded {
         election,

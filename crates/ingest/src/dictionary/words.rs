@@ -112,7 +112,7 @@ pub(crate) fn has_choice_header(headers: &[String]) -> bool {
 }
 
 /// Like [`header_role`], but only if the dictionary has the whole header.
-pub(crate) fn exact_role(header: &str) -> Option<Role> {
+pub fn exact_role(header: &str) -> Option<Role> {
     match_header(header).filter(|(_, how)| *how < Match::Part).map(|(role, _)| role)
 }
 
@@ -162,7 +162,7 @@ pub(crate) fn bare_answer(name: &str) -> &str {
 }
 
 /// Returns the kind of ballot if a choice is not a vote: invalid, blank or overvoted.
-pub(crate) fn no_vote(choice: &str) -> Option<Account> {
+pub fn no_vote(choice: &str) -> Option<Account> {
     meanings(&normalise(choice)).find_map(|meaning| match meaning {
         "spoilt" => Some(Account::Invalid),
         "unmarked-ballot" | "abstention" => Some(Account::Blank),

@@ -208,6 +208,7 @@ pub(crate) fn find<'t>(
         contest.votes_each = contest.parts.iter().filter_map(super::ranks::most_points).max();
         places::find_constituencies(contest, first, request, paper, asker);
         places::find_stations(contest, paper, asker);
+        super::single_ballots::pool(contest, request);
         contest.versions = super::versions::find_order(contest, request, asker);
         super::papers::fill(contest, OtherContests { first, is_one_of_several: count > 1 }, request, paper, asker);
     }

@@ -152,6 +152,26 @@ impl Reading {
         reading
     }
 
+    /// Returns the reading without the cells that it quotes, since even the first of a column shows a vote. Unless it
+    /// `names_files`, their names are left out too.
+    #[must_use]
+    pub fn without_cells(&self, names_files: bool) -> Self {
+        let mut reading = self.clone();
+        for table in &mut reading.tables {
+            table.rows.clear();
+            for column in table.columns.iter_mut().filter(|column| !column.samples.is_empty()) {
+                column.samples = vec!["…".to_owned()];
+            }
+            if !names_files {
+                (table.files, table.sheet, table.sheets) = (vec!["…".to_owned()], None, Vec::new());
+            }
+        }
+        if self.tables.iter().any(|table| table.shape == Some(Shape::Ballots)) {
+            reading.notes.clone_from(&self.assumptions);
+        }
+        reading
+    }
+
     /// Returns the whole reading: each column with its role and samples, the options that state it, and the notes.
     pub fn lines(&self) -> Vec<Message> {
         let table = |table: &TableReading| {

@@ -89,6 +89,7 @@ pub(crate) fn read(
     ballots::read(&mut tables, request.passes, &request.options)?;
     for table in &mut tables {
         table.is_ordered_by_time = table.keeps_one && table.times().is_some();
+        questions::weights::confirm_numbers_of_ballots(table, asker);
     }
     if asker.len() == 0 {
         check_filters(&tables, request)?;

@@ -59,4 +59,5 @@ checks! {
     ListsOrPeople "lists-or-people" "A table for the Majilis or a maslikhat does not show which vote it holds."
     Annulment "annulment" "An annulment does not say which vote it is about, or whether the place votes again."
     SmallStation "small-station" "A station was added or annulled since an earlier result, and the difference between the two would reveal a vote."
+    WeightsReveal "weights-reveal" "The ballots have so few and such distinct weights that the totals of a result would show how everybody voted."
 }

@@ -15,6 +15,7 @@ pub(crate) mod question;
 pub(crate) mod rows;
 mod stored;
 mod sums;
+pub(crate) mod weights;
 
 use saylau_manifest::manifest::ElectionFormat;
 
@@ -25,6 +26,7 @@ pub(crate) use self::asker::{Asker, column_subject, listed};
 pub use self::check::Check;
 pub use self::figures::check_voters;
 pub use self::stored::{StoredTables, load_groups};
+pub use self::weights::check_weights_secret;
 
 /// Checks the names and figures of a count. `tables` provide their locations.
 pub(crate) fn check_count(loaded: &Loaded, format: &ElectionFormat, tables: &[Table], asker: &mut Asker) {

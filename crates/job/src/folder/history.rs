@@ -13,12 +13,13 @@ use saylau_record::corrections::Corrections;
 use saylau_record::digest::sha256;
 use saylau_record::record::Record;
 use saylau_record::replaced;
+use saylau_record::secrecy::OMITTED;
 use saylau_record::secrecy::published::Published;
 use saylau_sources::input::{Entry, InputPath, Store};
 use saylau_tally::count::ContestSums;
 use saylau_tally::finding::Source;
 use saylau_tally::law::ChangedOutcome;
-use saylau_tally::mapping::Layout;
+use saylau_tally::mapping::{Layout, has_ballots};
 use serde::{Deserialize, Serialize};
 
 use crate::election_folder::TOML;
@@ -151,6 +152,14 @@ impl History {
         let exact_state =
             states().find(|state| state.result.as_ref().map(|summary| &summary.record) == digest.as_ref());
         let mut digests = digests_by_path(&record.sources);
+        if record.withholds_file_names()
+            && let Some(state) = exact_state.or_else(|| states().max_by_key(|state| state.files.len()))
+        {
+            digests.remove(OMITTED);
+            for (name, digest) in &state.files {
+                digests.entry(name.clone()).or_insert_with(|| digest.clone());
+            }
+        }
         for (name, digest) in digests.iter_mut().filter(|(_, digest)| digest.is_empty()) {
             *digest = exact_state
                 .into_iter()
@@ -242,10 +251,8 @@ fn read_states(path: &InputPath) -> Result<Vec<State>, Error> {
 /// Ballots are never copied: they may reveal how individuals voted, so deleting them must not leave a hidden copy
 /// behind.
 fn should_copy(source: &Source, loaded: &Loaded) -> bool {
-    let has_ballots =
-        layouts(source, loaded).any(|layout| matches!(layout, Layout::Choice | Layout::Marks | Layout::Cvr));
     let is_small = source.bytes <= MAX_COPIED_BYTES && loaded.sources.len() <= MAX_COPIED_TABLES;
-    is_amendable(source) || (is_small && !has_ballots)
+    is_amendable(source) || (is_small && !has_ballots(source, &loaded.mappings))
 }
 
 /// Returns `true` if `source` is `election.toml` or the corrections table. The latter is the only source whose rows are

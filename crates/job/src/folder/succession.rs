@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 use saylau_ingest::Loaded;
 use saylau_record::disk::staging::parent;
 use saylau_record::record::{Record, read_record_at};
+use saylau_record::secrecy::OMITTED;
 use saylau_record::signing::signatures;
 use saylau_sources::input::InputPath;
 use saylau_tally::election::Round;
@@ -185,7 +186,7 @@ fn result_for_state<'f>(state: &State, found: &'f [FoundResult]) -> Option<(Resu
 pub(crate) fn find_for_files(first: &InputPath, loaded: &Loaded) -> Option<Succession> {
     let (corrections, files) = (loaded.corrections.as_ref()?.len(), digests_by_path(&loaded.sources));
     let is_same_election = |FoundResult { record, is_signed }: &&FoundResult| {
-        let mut votes = record.sources.iter().filter(|source| !is_amendable(source));
+        let mut votes = record.sources.iter().filter(|source| !is_amendable(source) && source.path != OMITTED);
         *is_signed
             && record.election.id == loaded.election.id
             && record.election.date == loaded.election.date

@@ -1,13 +1,15 @@
 //! Merges the stations whose rows would reveal a vote.
 
+use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_tally::count::{ContestCount, Count, Overflow, StationCount};
-use saylau_tally::election::Contest;
+use saylau_tally::election::{Contest, Election};
 use saylau_tally::secrecy::{Merging, Policy, RevealTest};
 use saylau_tally::text::Id;
 
 use super::MergedRow;
+use crate::error::Error;
 use crate::proof::tree::{Regions, group_rows};
 
 /// Stations that are published as one row.
@@ -34,6 +36,29 @@ impl<'a> Block<'a> {
         self.rows.extend(other.rows);
         self.count.add(&other.count)
     }
+}
+
+/// Returns the rows to publish of each contest's `counts`, and those of them that `policy` has merged.
+///
+/// # Errors
+///
+/// Returns an error if a sum overflows.
+pub fn rows_to_publish<'a>(
+    election: &Election,
+    counts: impl IntoIterator<Item = Cow<'a, ContestCount>>,
+    policy: &Policy,
+) -> Result<(Vec<Cow<'a, ContestCount>>, Vec<MergedRow>), Error> {
+    let (mut rows, mut all) = (Vec::new(), Vec::new());
+    for (index, (contest, count)) in election.contests.iter().zip(counts).enumerate() {
+        let merging = policy.merging.get(index).copied().unwrap_or(Merging::Off);
+        let min_ballots = policy.min_ballots.get(index).copied().unwrap_or(0);
+        let (count, merged) = merge(contest, &count, (merging, min_ballots), policy)
+            .map_err(|_| Error::Overflow { contest: contest.id.to_string() })?
+            .map_or((count, Vec::new()), |(count, merged)| (Cow::Owned(count), merged));
+        rows.push(count);
+        all.extend(merged);
+    }
+    Ok((rows, all))
 }
 
 /// Merges rows that would reveal a vote with adjacent rows in the same constituency and region. Returns `None` if no row
@@ -74,7 +99,8 @@ pub fn merge(
         let groups = number_groups(kept.into_iter().chain(&policy.together));
         let mut blocks = Vec::new();
         for (region, rows) in regions {
-            let region_blocks = merge_blocks(initial_blocks(rows, &groups)?, &test)?;
+            let region_blocks =
+                merge_runs(initial_blocks(rows, &groups)?, |block| block.reveals_vote(&test), Block::absorb)?;
             blocks.extend(region_blocks.into_iter().map(|block| (region, block)));
         }
         for (region, block) in blocks {
@@ -181,25 +207,35 @@ fn initial_blocks<'a>(rows: Vec<&'a StationCount>, groups: &Groups) -> Result<Ve
     Ok(blocks)
 }
 
-fn merge_blocks<'a>(units: Vec<Block<'a>>, test: &RevealTest) -> Result<Vec<Block<'a>>, Overflow> {
-    let mut blocks: Vec<Block> = Vec::new();
+/// Lets each of the `units` that `reveals` a vote `absorb` the following ones until it reveals none. What is left at the
+/// end joins the unit before it.
+///
+/// # Errors
+///
+/// Returns an error if a sum overflows.
+pub fn merge_runs<T>(
+    units: Vec<T>,
+    reveals: impl Fn(&T) -> Result<bool, Overflow>,
+    absorb: impl Fn(&mut T, T) -> Result<(), Overflow>,
+) -> Result<Vec<T>, Overflow> {
+    let mut runs: Vec<T> = Vec::new();
     let mut last_reveals_vote = false;
     for next in units {
-        match blocks.last_mut() {
-            Some(last) if last_reveals_vote => last.absorb(next)?,
-            _ => blocks.push(next),
+        match runs.last_mut() {
+            Some(last) if last_reveals_vote => absorb(last, next)?,
+            _ => runs.push(next),
         }
-        last_reveals_vote = blocks.last().map_or(Ok(false), |last| last.reveals_vote(test))?;
+        last_reveals_vote = runs.last().map_or(Ok(false), &reveals)?;
     }
     while last_reveals_vote
-        && blocks.len() > 1
-        && let Some(small) = blocks.pop()
-        && let Some(last) = blocks.last_mut()
+        && runs.len() > 1
+        && let Some(small) = runs.pop()
+        && let Some(last) = runs.last_mut()
     {
-        last.absorb(small)?;
-        last_reveals_vote = last.reveals_vote(test)?;
+        absorb(last, small)?;
+        last_reveals_vote = reveals(last)?;
     }
-    Ok(blocks)
+    Ok(runs)
 }
 
 /// Joins the identifiers with `+`, repeating the separator until the name is unique in the constituency.

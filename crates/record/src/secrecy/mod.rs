@@ -10,7 +10,7 @@ use saylau_tally::annulment::AnnulledStation;
 use saylau_tally::count::{Account, ContestCount, Figure, Overflow};
 use saylau_tally::election::Contest;
 use saylau_tally::finding::{Finding, Source};
-use saylau_tally::mapping::{Layout, Mapping};
+use saylau_tally::mapping::{Mapping, has_ballots};
 use saylau_tally::outcome::Value;
 use saylau_tally::secrecy::{Merging, StationGroup, disclosures};
 use saylau_tally::text::Id;
@@ -106,6 +106,11 @@ impl<'a> MergedStations<'a> {
 }
 
 impl Record {
+    /// Returns `true` if the names of some inputs are withheld.
+    pub fn withholds_file_names(&self) -> bool {
+        self.secrecy.names_voters && self.sources.iter().any(|source| source.path == OMITTED)
+    }
+
     /// Returns how the rows of each contest were merged, so that a recount can merge them in the same way.
     pub fn merging(&self) -> Vec<Merging> {
         let merging = |contest: &Contest| {
@@ -154,6 +159,10 @@ pub fn withhold(findings: &[Finding], merged: &[MergedRow]) -> Vec<Finding> {
 /// The name of the election definition file.
 pub const DEFINITION: &str = "election.toml";
 
+/// What stands in place of a text that could reveal a vote. As the path of a source, it stands for all files whose names
+/// are withheld.
+pub const OMITTED: &str = "…";
+
 /// Clears the digests and sizes of the inputs, which would allow a few hidden votes to be found by brute force. That of
 /// `election.toml` is kept, unless it contains the digests of other inputs.
 pub fn withhold_digests(sources: &mut [Source], definition_has_digests: bool) {
@@ -166,18 +175,14 @@ pub fn withhold_digests(sources: &mut [Source], definition_has_digests: bool) {
 /// Redacts the text in findings about ballot files. Text on a ballot could identify a bought vote, so it is never
 /// published with its station and line.
 pub fn silence(findings: &[Finding], sources: &[Source], mappings: &[Mapping]) -> Vec<Finding> {
-    let is_ballot_mapping = |number: &u64| {
-        let mapping = usize::try_from(*number).ok().and_then(|number| mappings.get(number));
-        mapping.is_some_and(|mapping| matches!(mapping.layout, Layout::Choice | Layout::Marks | Layout::Cvr))
-    };
-    let ballot_files = sources.iter().filter(|source| source.mappings.iter().any(is_ballot_mapping));
+    let ballot_files = sources.iter().filter(|source| has_ballots(source, mappings));
     let ballot_files: BTreeSet<&str> = ballot_files.map(|source| source.path.as_str()).collect();
     let redact = |finding: &Finding| {
         let mut finding = finding.clone();
         if finding.place.as_ref().is_some_and(|place| ballot_files.contains(place.file.as_str())) {
             for value in finding.values.values_mut() {
                 if matches!(value, Value::Text(_)) {
-                    *value = Value::Text("…".to_owned());
+                    *value = Value::Text(OMITTED.to_owned());
                 }
             }
         }

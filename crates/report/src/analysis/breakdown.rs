@@ -1,26 +1,33 @@
 //! Votes, shares and turnout by region, or by any other place or column.
 
+use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use saylau_i18n::Words;
 use saylau_i18n::message::{Message, ToMessage, msg};
+use saylau_ingest::import::joined;
 use saylau_ingest::{GroupCount, Level, Loaded, StationGroups};
 use saylau_record::record::Record;
 use saylau_record::secrecy::MergedRow;
+use saylau_record::secrecy::merge::rows_to_publish;
 use saylau_record::slate::Slate;
 use saylau_sources::natural::natural;
 use saylau_tally::count::{Account, Count, Figure, Overflow, StationCount};
 use saylau_tally::election::Constituency;
 use saylau_tally::mapping::weight_decimals;
-use saylau_tally::secrecy::Merging;
+use saylau_tally::secrecy::{Merging, RevealTest};
 use saylau_tally::text::{Id, Language};
 
 use super::groups::{self, Station};
-use super::{has_weights, slate_title};
+use super::secret_groups::{self, Census, Division};
+use super::slate_title;
 use crate::table::{Cell, Table};
 use crate::view::accounts::{ballots_cast, participants};
 use crate::view::regions::ShareBase;
+
+/// The merged rows of a result, by contest and constituency.
+type MergedRows<'a> = BTreeMap<(&'a Id, &'a Id), Vec<&'a MergedRow>>;
 
 /// A count, and what to add it up by.
 #[derive(Clone, Copy)]
@@ -31,7 +38,8 @@ pub struct Grouping<'a> {
     pub by: Option<&'a str>,
     /// The groups of each contest's stations by that column.
     pub groups: &'a [StationGroups],
-    /// The result, if the count was decided. It sets the base of the shares, and hides small groups by default.
+    /// The result, if the count was decided. It sets the base of the shares, and the rows that the groups must not
+    /// undo.
     pub record: Option<&'a Record>,
     /// Whether to merge small groups, or `None` for the default.
     pub merges_small: Option<bool>,
@@ -44,6 +52,7 @@ pub struct Breakdown<'a> {
     pub(crate) slates: Vec<SlateSums<'a>>,
     /// Whether any groups were merged.
     pub(crate) has_merged: bool,
+    census: Census,
 }
 
 /// The groups of one slate.
@@ -68,14 +77,19 @@ impl<'a> Grouping<'a> {
     ///
     /// # Errors
     ///
-    /// Returns an error if no file has the column, a sum overflows, or a corrected station has several groups.
+    /// Returns an error if no file has the column, a sum overflows, a corrected station has several groups, or most
+    /// groups have a single ballot.
     pub fn add_up(self, language: Language) -> Result<Breakdown<'a>, Message> {
         if let Some(by) = self.by
             && !self.is_known()
         {
             return Err(msg!("group-not-found", by));
         }
-        let mut breakdown = Breakdown { grouping: self, language, slates: Vec::new(), has_merged: false };
+        let mut breakdown =
+            Breakdown { grouping: self, language, slates: Vec::new(), has_merged: false, census: Census::default() };
+        let merged = self.merged_rows()?;
+        let mut merged_in: MergedRows = BTreeMap::new();
+        merged.iter().for_each(|row| merged_in.entry((&row.contest, &row.constituency)).or_default().push(row));
         for (index, contest) in self.loaded.election.contests.iter().enumerate() {
             let result = self.record.and_then(|record| Some(record).zip(record.results.get(index)));
             for slate in Slate::all(contest) {
@@ -83,11 +97,28 @@ impl<'a> Grouping<'a> {
                     let determination = contest.determination(&result.determinations, slate.papers[0].id.as_str())?;
                     Some(ShareBase::new(record, contest, determination))
                 });
-                let sums = breakdown.add_slate(index, slate, base.unwrap_or(ShareBase::Votes))?;
+                let sums = breakdown.add_slate(index, slate, base.unwrap_or(ShareBase::Votes), &merged_in)?;
                 breakdown.slates.push(sums);
             }
         }
+        if let Some(text) = self.by.filter(|by| Level::from_name(by).is_none() && breakdown.census.lists_people()) {
+            let error = msg!("group-identifies-people", column = msg!("quoted", text));
+            return Err(joined([error, msg!("hint-wider-group")], "; "));
+        }
         Ok(breakdown)
+    }
+
+    /// Returns the rows in which the result merges stations or, without one, in which a result would.
+    fn merged_rows(&self) -> Result<Cow<'a, [MergedRow]>, Message> {
+        let Loaded { election, counts, secrecy, .. } = self.loaded;
+        if let Some(record) = self.record {
+            return Ok(Cow::Borrowed(&record.secrecy.merged));
+        }
+        if self.by.is_none() || self.merges_small == Some(false) {
+            return Ok(Cow::default());
+        }
+        let published = rows_to_publish(election, counts.iter().map(Cow::Borrowed), secrecy);
+        published.map(|(_, merged)| Cow::Owned(merged)).map_err(|error| error.to_message())
     }
 
     /// Returns `true` if some station has a value in the column, or such a place.
@@ -104,11 +135,17 @@ impl<'a> Grouping<'a> {
 }
 
 impl<'a> Breakdown<'a> {
-    fn add_slate(&mut self, contest: usize, slate: Slate<'a>, base: ShareBase) -> Result<SlateSums<'a>, Message> {
+    fn add_slate(
+        &mut self,
+        contest: usize,
+        slate: Slate<'a>,
+        base: ShareBase,
+        merged: &MergedRows,
+    ) -> Result<SlateSums<'a>, Message> {
         let overflow = |overflow: Overflow| overflow.to_message();
         let (mut sums, mut total) = (BTreeMap::<String, GroupSums>::new(), slate.empty_count());
         for (index, paper) in slate.papers.iter().enumerate() {
-            for GroupCount { name, count, .. } in self.add_paper(contest, paper)? {
+            for GroupCount { name, count, .. } in self.add_paper(contest, paper, merged)? {
                 let empty = |name| GroupSums { name, count: slate.empty_count(), options: BTreeSet::new() };
                 let sum = sums.entry(groups::key(&name)).or_insert_with(|| empty(name));
                 sum.options.extend(slate.options_on(index));
@@ -124,20 +161,26 @@ impl<'a> Breakdown<'a> {
     }
 
     /// Returns the groups of one ballot paper of the contest with this index.
-    fn add_paper(&mut self, index: usize, paper: &'a Constituency) -> Result<Vec<GroupCount>, Message> {
+    fn add_paper(
+        &mut self,
+        index: usize,
+        paper: &'a Constituency,
+        merged: &MergedRows,
+    ) -> Result<Vec<GroupCount>, Message> {
         let Grouping { loaded, by, record, merges_small, .. } = self.grouping;
         let (contest, stations) = (&loaded.election.contests[index], self.stations(index, paper));
-        let mut sums = groups::add_up(&stations)?;
         // The law publishes every station, but no part of one.
-        let is_hidden =
+        let is_secret =
             loaded.secrecy.merging.get(index) != Some(&Merging::Off) || stations.iter().any(Station::is_divided);
-        if by.is_some() && sums.len() > 1 && merges_small.unwrap_or(record.is_some() && is_hidden) {
-            let merged = record.iter().flat_map(|record| &record.secrecy.merged);
-            let merged: Vec<&MergedRow> =
-                merged.filter(|row| row.contest == contest.id && row.constituency == paper.id).collect();
-            let number = sums.len();
-            sums = groups::merge_small(sums, (contest, &stations), &merged, loaded.secrecy.min_change_ballots)
-                .map_err(|overflow| overflow.to_message())?;
+        let merges = by.is_some() && merges_small.unwrap_or(is_secret);
+        let mut shares = Vec::new();
+        let mut sums = groups::add_up(&stations, |share| shares.extend(merges.then_some(share)))?;
+        self.census.add(&sums);
+        if merges && sums.len() > 1 {
+            let merged = merged.get(&(&contest.id, &paper.id)).map_or_default(Vec::as_slice);
+            let test = RevealTest::new(contest, &paper.id, loaded.secrecy.min_change_ballots, &loaded.secrecy);
+            let (number, division) = (sums.len(), Division { stations: &stations, merged, shares: &shares });
+            sums = secret_groups::merge(sums, &division, &test).map_err(|overflow| overflow.to_message())?;
             self.has_merged |= sums.len() < number;
         }
         let is_complete = record.is_none_or(|record| record.progress_in(&contest.id, &paper.id).is_none());
@@ -160,7 +203,6 @@ impl<'a> Breakdown<'a> {
         let regions = if level == Some(Level::Region) { &loaded.election.regions[..] } else { &[] };
         let regions: BTreeMap<&Id, &str> =
             regions.iter().map(|region| (&region.id, region.name.get(language))).collect();
-        let is_weighted = has_weights(&loaded.mappings);
         let station = |row: &'a StationCount| {
             let key = (&row.constituency, &row.station);
             while groups.next_if(|(constituency, station, _)| (constituency, station) < key).is_some() {}
@@ -172,8 +214,8 @@ impl<'a> Breakdown<'a> {
                 _ => "",
             };
             let contest = &loaded.counts[index].contest;
-            let weighted = if is_weighted { loaded.secrecy.weighted.get(contest, key.0, key.1) } else { None };
-            Station { row, groups: own.map(|(.., groups)| groups), place, weighted }
+            let weights = loaded.secrecy.weighted.get(contest, key.0, key.1);
+            Station { row, groups: own.map(|(.., groups)| groups), place, weights }
         };
         rows.iter().take_while(|row| row.constituency == paper.id).map(station).collect()
     }

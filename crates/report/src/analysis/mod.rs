@@ -2,6 +2,7 @@
 
 pub(crate) mod breakdown;
 mod groups;
+mod secret_groups;
 pub(crate) mod swing;
 pub(crate) mod unusual;
 

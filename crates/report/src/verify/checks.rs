@@ -288,7 +288,8 @@ pub(super) fn check_figures(
     rebuilt: &Documents,
 ) -> Option<Difference> {
     let rebuilt_record = rebuilt.record();
-    check_same_inputs(&record.sources, now.sources)
+    let sources = if record.withholds_file_names() { &rebuilt_record.sources } else { now.sources };
+    check_same_inputs(&record.sources, sources)
         .or_else(|| json_difference("election", &rebuilt_record.election, &record.election))
         .or_else(|| json_difference("sums", &rebuilt_record.sums, &record.sums))
         .or_else(|| {

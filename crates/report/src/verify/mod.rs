@@ -111,6 +111,8 @@ fn as_published<'c>(certification: &Certification<'c>, record: &Record) -> Certi
     let mut certification = certification.clone();
     certification.secrecy.merging = record.merging();
     certification.secrecy.kept = record.secrecy.merged.iter().map(MergedRow::group).collect();
+    // Those rows have all that was merged for its weights, which releases before 0.9 did not examine.
+    certification.secrecy.weighted.forget_weights();
     certification
 }
 

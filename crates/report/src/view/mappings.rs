@@ -10,6 +10,7 @@ use saylau_tally::text::Id;
 use crate::view::titles;
 use saylau_i18n::{Words, key, tr};
 use saylau_record::record::Record;
+use saylau_record::secrecy::OMITTED;
 
 /// The maximum number of mappings on the page. The record has all of them.
 const MAX_MAPPINGS: usize = 20;
@@ -78,7 +79,9 @@ fn mapping_view(record: &Record, number: u64, mapping: &Mapping, words: &Words) 
     for (text, meaning) in &mapping.choices {
         spellings.entry(meaning).or_default().push(text);
     }
-    let texts = |meaning: &str| spellings.get(meaning).into_iter().flatten().map(|text| quote(text, words));
+    let describe =
+        |text: &str| if text.starts_with(OMITTED) { tr!(words, "mapping-withheld") } else { quote(text, words) };
+    let texts = |meaning: &str| spellings.get(meaning).into_iter().flatten().copied().map(describe);
     let is_mapped = |id: &Id| mapping.options.contains_key(id) || spellings.contains_key(id.as_str());
     let mut seen = BTreeSet::new();
     for BallotOption { id, name, .. } in

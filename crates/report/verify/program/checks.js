@@ -92,10 +92,12 @@ function earlierCopy({ path, sha256: wanted }, inputs, folder) {
 /** The digests of inputs that lie beside the result; counting them again is left to saylau. */
 function checkInputs(record, inputs) {
   // The folder they were dropped in may have any name.
-  const [first] = record.sources;
+  // The files of single ballots are listed as one source without a name.
+  const named = record.sources.filter(({ path, sha256: digest }) => path !== "…" || digest !== undefined);
+  const [first] = named;
   const within = first && [...inputs.keys()].find(path => path === first.path || path.endsWith(`/${first.path}`));
   const folder = within ? within.slice(0, -first.path.length) : "";
-  for (const source of record.sources) {
+  for (const source of named) {
     const bytes = earlierCopy(source, inputs, folder) ?? inputs.get(folder + source.path);
     if (!bytes) fail("input-missing", source.path);
     if (source.sha256 === undefined) continue;
@@ -103,7 +105,7 @@ function checkInputs(record, inputs) {
     const found = sha256(bytes);
     if (found !== source.sha256) fail("digest", source.path, source.sha256, found);
   }
-  return { sources: record.sources.length, isWithheld: record.sources.some(source => source.sha256 === undefined) };
+  return { sources: named.length, isWithheld: record.sources.some(source => source.sha256 === undefined) };
 }
 
 /** A result with what lies beside it, or proofs alone. */

@@ -16,6 +16,7 @@ use saylau_tally::finding::{Code, Finding, Place, Severity};
 use saylau_tally::mapping::Mapping;
 use saylau_tally::outcome::Value;
 use saylau_tally::rules::ranked::{End, Ranking};
+use saylau_tally::secrecy::Weights;
 use saylau_tally::text::Id;
 
 use super::ballot_rows::GroupedRows;
@@ -154,8 +155,8 @@ pub(crate) struct Tally {
     pub invalid: u64,
     /// Ballots with more marks than the voter has votes.
     pub overvoted: u64,
-    /// The number of ballots, if the other fields add up their weights. Otherwise 0.
-    pub weighted: u64,
+    /// The ballots, if the other fields add up their weights.
+    pub weights: Weights,
     /// The ranking changes, if the ballots are counted in rounds.
     pub rankings: Option<Box<RankingChanges>>,
 }
@@ -179,7 +180,7 @@ impl Tally {
             blank: 0,
             invalid: 0,
             overvoted: 0,
-            weighted: 0,
+            weights: Weights::default(),
             rankings: None,
         }
     }
@@ -194,7 +195,7 @@ impl Tally {
         if let Mark::Ranked(ranking) = mark {
             self.rankings.as_mut()?.removed.push((Arc::clone(ranking), ballots));
         }
-        self.weighted = self.weighted.saturating_sub(u64::from(ballots > 0));
+        self.weights.remove(ballots);
         let mut succeeded = true;
         self.for_each_counter(mark, |number| match number.checked_sub(ballots) {
             Some(rest) => *number = rest,

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use saylau_tally::count::Count;
+use saylau_tally::secrecy::Weights;
 
 use super::protocol::ProtocolBuilder;
 use super::stations::SourceFileReader;
@@ -51,7 +52,7 @@ impl<'a> Splitter<'a> {
                 }
             }
             let count = Count::of_station(builder.votes(), builder.accounts(first.description.invalid_excludes_blank));
-            GroupCount { name: name.to_owned(), count, weighted: None }
+            GroupCount { name: name.to_owned(), count, weights: Weights::default() }
         };
         Some(Arc::new(Groups::Several(by_name.into_iter().map(part).collect())))
     }

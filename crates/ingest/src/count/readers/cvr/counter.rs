@@ -37,6 +37,7 @@ use crate::count::readers::source_rows::{
     CellPlace, IdentifiedBy, Mark, NumberedBallot, RejectedAt, SourceRows, Tally, malformed, not_on_ballot,
 };
 use crate::count::scope::Scope;
+use crate::count::secrecy::examines_weights;
 use crate::exports::ballot::{Answer, Ballot, BallotSink, CachedRow, Choice, Contest, Needs, folded};
 use crate::exports::describe::WRITE_IN;
 use crate::exports::total_rows;
@@ -164,6 +165,11 @@ impl<'a> CvrCounter<'a> {
             found: Vec::new(),
             mapping: None,
         })
+    }
+
+    /// Returns `true` if a small station has ballots of which only the sum of the weights is known.
+    pub(super) fn lacks_weights(&self) -> bool {
+        examines_weights(self.scope.file) && self.tallies.iter().any(|tally| tally.weights.are_missing())
     }
 
     /// Returns one reading per file and the names of all contests found. `has_named_fields` is set for JSON and XML,
@@ -525,7 +531,9 @@ impl BallotSink for CvrCounter<'_> {
             match self.interpret_answer(contests, answer, ballot) {
                 Ok((tally, mark)) => {
                     self.tallies[tally].add(&mark, ballot.times);
-                    self.tallies[tally].weighted += u64::from(self.is_weighted && ballot.times > 0);
+                    if self.is_weighted {
+                        self.tallies[tally].weights.push(ballot.times);
+                    }
                     self.entered.push((tally, mark));
                 }
                 Err(reason) => {
@@ -608,7 +616,9 @@ impl BallotSink for CvrCounter<'_> {
                 return Err(Error::internal("cached ballot has no tally"));
             };
             self.tallies[tally].add(&vote.mark, weight);
-            self.tallies[tally].weighted += u64::from(self.is_weighted && weight > 0);
+            if self.is_weighted {
+                self.tallies[tally].weights.push(weight);
+            }
             matched.warnings.add(vote.warnings, 1);
             if let Some(ranking_ref) = vote.ranking_ref {
                 self.rankings.increment(ranking_ref, weight);
@@ -634,7 +644,7 @@ impl BallotSink for CvrCounter<'_> {
             *reading.rows_counted.get_or_insert(0) += rows;
             if self.is_weighted {
                 for (tally, _) in &self.entered {
-                    self.tallies[*tally].weighted += rows;
+                    self.tallies[*tally].weights.push_unknown(rows);
                 }
             }
             for vote in &self.cache.last_votes {

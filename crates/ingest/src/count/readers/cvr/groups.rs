@@ -1,6 +1,7 @@
 //! Counts forms from the groups of equal rows that the importer has made, so that their files are read only once.
 //!
 //! A result lists each row that is skipped, set aside or repeated. If there may be such a row, the groups are not used.
+//! Nor are they if they add up the weights of a small station, which have to be examined one by one.
 
 use saylau_sources::ballots::groups::MAX_PATTERNS;
 use saylau_sources::error::Error;
@@ -48,7 +49,7 @@ pub(super) fn count(
                 &[source_file],
                 Pass { numbers, digests: grouped.digests, options },
             )?;
-            if !read_groups(&table, (&file.grouping, groups), form, &mut counter)? {
+            if !read_groups(&table, (&file.grouping, groups), form, &mut counter)? || counter.lacks_weights() {
                 return Ok(None);
             }
             let (readings, contests) = counter.finish(false);
