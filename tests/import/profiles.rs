@@ -10,6 +10,7 @@ use saylau_tally::Rule;
 use saylau_tally::count::Account;
 use saylau_testing::Like;
 
+use super::election::{CLUB, Election};
 use crate::program::saylau;
 
 /// The non-zero figures by contest, constituency, and choice or account.
@@ -121,4 +122,26 @@ fn manual_example_is_counted_as_documented() {
     fs::write(folder.join("results.csv"), block("csv").replace(",630,", ",631,")).unwrap();
     let run = saylau([Path::new("certify"), &folder, Path::new("--out"), &scratch.path().join("other")]);
     assert!(run.code == Some(3) && run.stderr.contains("631") && run.stderr.contains("630"), "{}", run.stderr);
+}
+
+#[test]
+fn profile_gets_the_questions_of_the_file_alone() {
+    let wide = "[[source]]\ncolumns = { station = \"station\" }\n[source.figures]\nAsh = \"Ash\"\nElm = \"Elm\"\n";
+    let long = "[[source]]\ncolumns = { station = \"station\", choice = \"name\", votes = \"votes\" }\n";
+    for (profile, table, check) in [
+        (wide, "station,Ash,Elm\n1,61,43\n2,57,49\nNorth,118,92\n3,11,49\n", "[station-is-total]"),
+        (wide, "station,Ash,Elm\n1,61,43\n2,57,49\n2 (repeat),58,48\n", "[parts-overlap]"),
+        (wide, "station,status,Ash,Elm\n1,final,61,43\n2,cancelled,57,49\n", "[row-status]"),
+        (long, "station,name,votes\n1,Ash,61\n1,Elm,43\n1,Rejected papers,77\n", "[odd-name]"),
+    ] {
+        let election = Election::new(&CLUB, table).and("--profile=town.toml", profile);
+        election.assert_asks(&[], check);
+        assert_eq!(election.run("tally a.csv --profile town.toml").code, Some(2), "{table}");
+    }
+
+    // A confirmed doubt stays confirmed in the election folder.
+    let election =
+        Election::with_files(&[("a.csv", "station,Ash,Elm\n1,61,43\n2,57,49\nNorth,118,92\n"), ("p.toml", wide)]);
+    election.expect_exit(0, &["a.csv --profile p.toml --confirm station-is-total=North", &CLUB.join(" ")], &[]);
+    election.assert_prints("certify o-election --out again", "@headline-elected(option=Ash)");
 }

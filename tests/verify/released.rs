@@ -160,7 +160,8 @@ const RIGHT_OUTCOMES: [(&str, &str); 6] = [
 
 #[test]
 fn wrong_result_is_unaltered_and_fails_with_the_right_outcome() {
-    assert_eq!(RIGHT_OUTCOMES.map(|(code, _)| code), Fault::ALL.map(Fault::code));
+    let codes = RIGHT_OUTCOMES.iter().map(|(code, _)| *code).chain(MISREADINGS);
+    assert_eq!(codes.collect::<Vec<_>>(), Fault::ALL.map(Fault::code));
     let (folder, changelog) = (released("0.7.0"), include_str!("../../CHANGELOG.md"));
     for (code, outcome) in RIGHT_OUTCOMES {
         assert!(changelog.contains(&format!("| `{code}` |")), "{code} is not in the changelog");
@@ -189,6 +190,29 @@ fn wrong_result_is_unaltered_and_fails_with_the_right_outcome() {
         let run = run_ok(certify.into_iter().chain(accept.split_whitespace().map(OsStr::new)));
         assert!(run.stdout.contains_like(outcome), "{}", run.stdout);
         assert!(verify(&result, &[]).stdout.starts_like("@verdict-wrong()"));
+    }
+}
+
+/// The codes of the faults in `0.8.0/faulty-CODE`, whose files were misread.
+const MISREADINGS: [&str; 5] =
+    ["answers-added-up", "names-joined", "filter-value-split", "home-voters-left-out", "missing-value-counted"];
+
+#[test]
+fn misread_result_opens_and_its_inputs_name_the_fault() {
+    let (folder, changelog) = (released("0.8.0"), include_str!("../../CHANGELOG.md"));
+    for code in MISREADINGS {
+        assert!(changelog.contains(&format!("| `{code}` |")), "{code} is not in the changelog");
+        let result = folder.path().join(format!("0.8.0/faulty-{code}/result"));
+        run_ok(["verify".as_ref(), result.as_os_str()]);
+        let run = verify(&result, &[]);
+        assert_eq!(run.code, Some(1), "{}{}", run.stdout, run.stderr);
+        assert!(run.stdout.starts_like("@verdict-wrong(program=saylau 0.8.0)"), "{}", run.stdout);
+        assert!(run.stdout.contains_like(format!("@fault-{code}()")), "{}", run.stdout);
+
+        // The folder has the fault in its `election.toml`, and must not repeat it.
+        let (election, again) = (inputs(&result), result.with_file_name("again"));
+        let run = saylau(["certify".as_ref(), election.as_os_str(), "--out".as_ref(), again.as_os_str()]);
+        assert_eq!(run.code, Some(2), "{code}: {}{}", run.stdout, run.stderr);
     }
 }
 

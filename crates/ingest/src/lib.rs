@@ -68,5 +68,5 @@ pub use self::{
     count::unstated::ballots_cast,
     count::{load, load_by_profile, load_files, load_folder, lower_commissions, source},
     dictionary::refusals::mark_refusals,
-    questions::{StoredTables, check_voters, check_weights_secret, load_groups},
+    questions::{Misreading, MisreadingKind, StoredTables, check_voters, check_weights_secret, load_groups},
 };

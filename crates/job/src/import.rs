@@ -41,7 +41,7 @@ pub(crate) fn plan_files(request: &Request) -> Result<Plan, ImportError> {
     let mut plan = Plan::imported(imported, &request);
     plan.keep_voters_out_of_id(&request)?;
     let mut plan = Editor::amend(plan, &request)?;
-    plan.count.iter().try_for_each(check_voters)?;
+    plan.count.iter().try_for_each(|loaded| check_voters(loaded, &plan.draft.format))?;
     plan.reading.notes.extend(request.other_law_note());
     plan.piped = piped;
     Ok(plan)

@@ -1,13 +1,14 @@
 //! Verifies a result, either by itself or against its election folder.
 
 use saylau_i18n::message::msg;
-use saylau_ingest::{Digests, Options, load_folder};
+use saylau_ingest::{Digests, Misreading, Options, StoredTables, load_folder};
 use saylau_record::record::Record;
 use saylau_record::release::{former_release, is_later};
 use saylau_report::{Unverified, render_verification};
 use saylau_sources::input::InputPath;
 use saylau_tally::text::{Language, visible};
 
+use crate::election_folder::TOML;
 use crate::folder::earlier_state::EarlierState;
 use crate::what_if::suppose_as;
 use crate::{Decided, Error, Files, Input, find_edition, input};
@@ -124,7 +125,13 @@ pub fn recount(
     };
     let (right, outcome) = match decide_for_record(record, inputs, options) {
         Ok((decided, changed_files)) => {
-            let verification = check(&decided)?;
+            let mut verification = check(&decided)?;
+            if verification.passed()
+                && is_later("saylau 0.9.0", &record.program)
+                && let Some(misreading) = find_misreading(record, inputs, &decided, options)
+            {
+                verification.report_misreading(&misreading);
+            }
             (Some(decided), (verification, None, changed_files))
         }
         Err(error) => {
@@ -147,6 +154,19 @@ pub fn recount(
         return Ok((verification, None, changed_files));
     }
     Ok(outcome)
+}
+
+/// Returns what the release of `record` misread in the files that it counted, if they prove it.
+fn find_misreading(record: &Record, folder: &InputPath, decided: &Decided, options: &Options) -> Option<Misreading> {
+    let (passes, options) = (saylau_ingest::Files::new(Digests::Skip), Options { progress: None, ..*options });
+    let (toml, tables) = if let Some(state) = EarlierState::find(record, folder).ok()? {
+        let toml = state.toml(folder).ok()?;
+        let tables = StoredTables::of_files(&toml, &state.files, &passes, &options);
+        (toml, tables)
+    } else {
+        (folder.join(TOML).read_to_string().ok()?, StoredTables::open(folder, &passes, &options))
+    };
+    tables.misreading(&toml, &decided.loaded)
 }
 
 /// Decides the election in `folder`, in the state from which `record` was produced.

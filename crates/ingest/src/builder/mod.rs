@@ -277,7 +277,7 @@ impl Import {
         let Imported { mut draft, files, count, lacks_second_date, .. } =
             import_with(&request, &|format| self.amend(format))?;
         let loaded = count.map_err(strip_location)?;
-        check_voters(&loaded)?;
+        check_voters(&loaded, &draft.format)?;
         if lacks_second_date {
             let answer = Answer::new([Argument::placeholder("second-date", "DAY")], msg!("noun-runoff-date"));
             return Err(Question::new(Check::Rounds, "", msg!("ask-runoff-date"), [answer]).into());

@@ -4,6 +4,7 @@ pub(crate) mod alike;
 pub(crate) mod alike_index;
 pub(crate) mod cells;
 mod index;
+pub(crate) mod joined;
 mod keys;
 pub(crate) mod names;
 pub(crate) mod refusals;

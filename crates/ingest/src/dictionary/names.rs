@@ -16,7 +16,28 @@ pub(crate) fn key(name: &str) -> String {
     let single = name.split(|letter: char| !letter.is_alphabetic()).filter(|word| word.chars().count() == 1);
     key.extend(single.flat_map(kazakh_letters));
     key.push_str(&name[name.trim_end_matches(['+', '#']).len()..]);
+    key.extend(meaningful_signs(name));
     key
+}
+
+/// Returns the signs that tell answers apart: `<18` from `>18`, `$5` from `€5`, `+5` from `-5`, and two pictures.
+fn meaningful_signs(name: &str) -> impl Iterator<Item = char> {
+    name.char_indices().filter_map(move |(at, sign)| {
+        let is_before_number = || name[at + 1..].starts_with(|next: char| next.is_ascii_digit());
+        let is_kept = match sign {
+            '<' | '>' | '≤' | '≥' | '$' | '€' | '£' | '¥' | '₸' | '₽' | '\u{1f300}'..='\u{1faff}' => true,
+            '+' => is_before_number(),
+            '-' => at == 0 && is_before_number(),
+            _ => false,
+        };
+        is_kept.then_some(sign)
+    })
+}
+
+/// Returns a key that is equal for the wordings of one answer to a motion: `Yes`, `For` and `Да` have one, and
+/// `Yes, with changes` has its own.
+pub(crate) fn answer_key(name: &str) -> String {
+    if words::is_plain_answer(name) { format!("\0{:?}", words::option_role(name)) } else { key(name) }
 }
 
 /// Returns, in upper case, the letters of a name that [`key`] folds to Russian ones.

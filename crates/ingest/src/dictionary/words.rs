@@ -137,7 +137,8 @@ pub(crate) fn is_personal_name(name: &str) -> bool {
 
 /// Returns the role that a name has on a ballot paper: against all, write-in, yes, no, or a contender.
 pub fn option_role(name: &str) -> OptionRole {
-    let answer = bare_answer(name);
+    // `Yes, I approve the budget` is yes too.
+    let answer = name.split([',', '(']).next().unwrap_or(name);
     if has(name, "against-all") {
         OptionRole::AgainstAll
     } else if is(name, "write-in") {
@@ -156,9 +157,10 @@ pub(crate) fn is_answer(name: &str) -> bool {
     matches!(option_role(name), OptionRole::Yes | OptionRole::No)
 }
 
-/// Returns an answer without what follows it, as `Yes` of `Yes, I agree`.
-pub(crate) fn bare_answer(name: &str) -> &str {
-    name.split([',', '(']).next().unwrap_or(name)
+/// Returns `true` if a name is yes or no and says nothing else, as `Yes, I agree` does and `Yes, with changes` does not.
+pub fn is_plain_answer(name: &str) -> bool {
+    let mut parts = name.split([',', '(', ')']).filter(|part| !part.trim().is_empty());
+    is_answer(name) && parts.all(|part| option_role(part) == option_role(name))
 }
 
 /// Returns the kind of ballot if a choice is not a vote: invalid, blank or overvoted.

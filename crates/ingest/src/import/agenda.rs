@@ -1,16 +1,16 @@
 //! Gives each contest its rule: from the options that name it, else from its answers, else from the other options.
 
-use rustc_hash::FxHashMap;
 use saylau_i18n::message::{Message, msg};
 use saylau_manifest::manifest::MethodName;
 use saylau_sources::form::ValueKind;
 use saylau_sources::titles::seats_in;
+use saylau_tally::election::Role as OptionRole;
 use saylau_tally::{Kind, Rule};
 
 use super::choices::uses;
 use super::contests::Part;
 use super::{Argument, DraftChoices, Request, Role, headings};
-use crate::dictionary::names::key;
+use crate::dictionary::names::{answer_key, key};
 use crate::dictionary::words;
 use crate::questions::listed;
 use crate::table::Table;
@@ -88,10 +88,12 @@ impl<'a> Item<'a> {
 /// Returns `true` if there are names, and each is yes or no, or a word for a ballot without a vote. `Yes` beside
 /// `Yes, with changes` offers more than yes and no.
 pub(super) fn are_answers<'n>(names: impl IntoIterator<Item = &'n str>) -> bool {
-    let mut wordings = FxHashMap::default();
+    let (mut yes, mut no) = (None, None);
     let mut names = names.into_iter().filter(|name| !name.is_empty() && words::no_vote(name).is_none()).peekable();
-    let mut is_only_wording =
-        |name: &str| *wordings.entry(key(words::bare_answer(name))).or_insert_with(|| key(name)) == key(name);
+    let mut is_only_wording = |name: &str| {
+        let first = if words::option_role(name) == OptionRole::Yes { &mut yes } else { &mut no };
+        *first.get_or_insert_with(|| answer_key(name)) == answer_key(name)
+    };
     names.peek().is_some() && names.all(|name| words::is_answer(name) && is_only_wording(name))
 }
 

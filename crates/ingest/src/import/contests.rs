@@ -15,7 +15,7 @@ use super::papers::OtherContests;
 use super::votes::Vote;
 use super::{Answer, Argument, ImportError, Request, Role, group_by, places};
 use crate::count::row_set::RowSet;
-use crate::dictionary::names::{has_initials, is_contender, is_mixed_case, kazakh_letters, key};
+use crate::dictionary::names::{answer_key, has_initials, is_contender, is_mixed_case, kazakh_letters, key};
 use crate::dictionary::words;
 use crate::questions::asker::{Confirm, question_subject};
 use crate::questions::{Asker, Check, listed};
@@ -369,7 +369,7 @@ fn unify_names(parts: &mut [&mut Part], are_motions: bool, request: &Request, pa
     let confirmed = request.reading.same.iter().filter(|(written, name)| written == name);
     let confirmed: Vec<String> = confirmed.map(|(_, name)| key(name)).collect();
     let group = |name: &str| match words::option_role(name) {
-        role @ (OptionRole::Yes | OptionRole::No) if are_motions => format!("\0{role:?}"),
+        OptionRole::Yes | OptionRole::No if are_motions => answer_key(name),
         role @ (OptionRole::AgainstAll | OptionRole::WriteIn) => format!("\0{role:?}"),
         _ if paper.line(name).is_some_and(|line| line.name == name) => format!("\0\0{name}"),
         _ if confirmed.contains(&key(name)) => key(name).chars().chain(kazakh_letters(name)).collect(),

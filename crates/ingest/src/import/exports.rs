@@ -19,7 +19,10 @@ use super::manifest::{self, Draft, id};
 use super::paper::{Meaning, Paper};
 use super::papers::answers_for_name;
 use super::sources::{many, rules, skip_rules};
-use super::{Answer, Argument, ColumnReading, ImportError, Reading, Recognised, Request, Role, TableReading, tables};
+use super::{
+    Answer, Argument, ColumnReading, ImportError, ReadOptions, Reading, Recognised, Request, Role, TableReading,
+    remembered, tables,
+};
 use crate::dictionary::names::key;
 use crate::dictionary::words;
 use crate::exports::describe::{FileContest, Survey, WRITE_IN, survey};
@@ -89,6 +92,8 @@ pub(super) fn describe(request: &Request) -> Result<Option<Recognised>, ImportEr
         return Ok(None);
     }
     asker.finish()?;
+    let reading = keep_cells_whole(&exports, request);
+    let request = &Request { reading: &reading, ..request.clone() };
     let (mut found, mut notes) = (Vec::<FileContest>::new(), Vec::new());
     for export in &exports {
         export.add_contests(&mut found, request);
@@ -140,8 +145,22 @@ pub(super) fn describe(request: &Request) -> Result<Option<Recognised>, ImportEr
     let sources = exports.iter().map(|export| export.source(&found, &contests, request, &paper));
     draft.format.source = sources.collect::<Result<Vec<_>, _>>()?.into_iter().flatten().collect();
     draft.format.confirmed = asker.confirmed().to_vec();
+    remembered::record(&mut draft.format, &[], request);
     let files = exports.into_iter().flat_map(|export| export.files).collect();
     Ok(Some(Recognised { draft, files, reading, is_closed: Some(paper.is_given()), count: None }))
+}
+
+/// Returns the options of `request`, in whose filters each whole cell with a comma is one value.
+fn keep_cells_whole(exports: &[Export], request: &Request) -> ReadOptions {
+    let mut reading = request.reading.clone();
+    for (filter, stated) in reading.filters.iter_mut().zip(&request.reading.filters) {
+        let cells = exports.iter().flat_map(Export::all_places).flat_map(|(survey, place)| {
+            let own = filters(survey, request).filter(|(_, own)| *own == stated);
+            own.filter_map(|(header, _)| cell(survey, place, header))
+        });
+        filter.keep_whole(cells.take_while(|_| stated.has_comma()));
+    }
+    reading
 }
 
 /// Surveys all files, and asks about those that are not exports.

@@ -11,11 +11,13 @@
 //!
 //! The importer asks only how to read the files. The questions about their content are those of a stored election.
 
+mod accounts;
 mod agenda;
 mod choices;
 mod column_questions;
 pub(crate) mod contests;
 mod exports;
+mod filters;
 mod forms;
 mod grids;
 mod headings;
@@ -53,7 +55,7 @@ use saylau_sources::input::InputPath;
 use self::contests::Contest;
 use self::paper::Paper;
 use crate::count::loaded::Loaded;
-use crate::questions::{self, Check};
+use crate::questions::{self, Check, StoredTables};
 use crate::table::{Table, people};
 
 pub use self::choices::{DraftChoices, RankedChoices, title_of};
@@ -132,16 +134,23 @@ impl Recognised {
     ) -> Result<Imported, ImportError> {
         let Self { mut draft, files, reading, is_closed, count } = self;
         amend(&mut draft.format)?;
-        let counted = || request.passes.load(&draft.counted_toml(), &files, &request.options);
-        let count = count.map_or_else(counted, Ok);
-        // A profile states what its names are.
-        if let (Ok(loaded), Some(_)) = (&count, is_closed) {
-            let mut asker = request.asker();
-            asker.default_place = files.first().map_or_default(|(path, _)| path.display().to_string());
-            questions::check_count(loaded, &draft.format, &[], &mut asker);
-            asker.finish()?;
+        let toml = draft.counted_toml();
+        // Only a profile says nothing of the ballot paper. Its files get the questions of an election folder.
+        let tables =
+            is_closed.is_none().then(|| StoredTables::of_files(&toml, &files, request.passes, &request.options));
+        let count = count.map_or_else(|| request.passes.load(&toml, &files, &request.options), Ok);
+        match (&count, tables) {
+            (Ok(loaded), Some(tables)) => {
+                tables.ask_about_profile(&draft.format, loaded, request.choices.date.is_some(), request.asker())?;
+            }
+            (Ok(loaded), None) => {
+                let mut asker = request.asker();
+                asker.default_place = files.first().map_or_default(|(path, _)| path.display().to_string());
+                questions::check_count(loaded, &draft.format, &[], &mut asker);
+                asker.finish()?;
+            }
+            (Err(_), _) => {}
         }
-
         Ok(Imported { draft, files, count, reading, is_closed, lacks_second_date: false, weight_decimals: None })
     }
 }
@@ -197,14 +206,12 @@ fn import_once(
     amend: &dyn Fn(&mut ElectionFormat) -> Result<(), Message>,
 ) -> Result<Imported, ImportError> {
     let reading = remembered::inherit(request)?;
+    let reading = filters::keep_cells_whole(&Request { reading: &reading, ..request.clone() });
     let request = &Request { reading: &reading, ..request.clone() };
     let (paper, mut asker) = (Paper::new(request), request.asker());
     let tables = match open(request)? {
         Input::Tables(tables) => tables,
-        Input::Recognised(mut recognised) => {
-            remembered::record(&mut recognised.draft.format, &[], request);
-            return recognised.count(request, amend);
-        }
+        Input::Recognised(recognised) => return recognised.count(request, amend),
     };
     let tables = tables::read(tables, request, &paper, &mut asker)?;
     remembered::check_constituency(&tables, request, &mut asker);
@@ -245,7 +252,6 @@ fn import_once(
     let count = request.passes.load(&draft.counted_toml(), &files, &request.options);
     if let Ok(loaded) = &count {
         questions::check_count(loaded, &draft.format, &tables, &mut asker);
-        parts::check_votes_each(loaded, &contests, &mut asker);
     }
     asker.finish()?;
     let has_ballots = tables.iter().any(Table::contains_ballots);
@@ -266,6 +272,8 @@ fn import_once(
 ///
 /// Returns an error if a file cannot be opened or an option does not fit the files.
 pub fn inspect(request: &Request) -> Result<(Reading, Vec<Question>), ImportError> {
+    let reading = filters::keep_cells_whole(request);
+    let request = &Request { reading: &reading, ..request.clone() };
     let mut asker = request.asker();
     let tables = match open(request) {
         Ok(Input::Tables(tables)) => tables,

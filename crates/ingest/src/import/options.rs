@@ -10,6 +10,7 @@ use saylau_tally::Threshold;
 
 use super::{Argument, ReadOptions};
 use crate::questions::Check;
+use crate::questions::joined::SEVERAL_NAMES;
 use crate::table::filter::RowFilter;
 
 /// Returns the error for a value that an option does not take.
@@ -105,7 +106,7 @@ fn parse_confirmation(text: &str) -> Result<String, Message> {
     let (key, subject) = text.split_once('=').unzip();
     let key = key.unwrap_or(text);
     let is_known = Check::ALL.iter().any(|check| check.code() == key)
-        || (subject.is_some() && ["name", "column", "value"].contains(&key));
+        || (subject.is_some() && ["name", "column", "value", SEVERAL_NAMES].contains(&key));
     is_known.then(|| text.to_owned()).ok_or_else(|| msg!("invalid-confirm-option", value = text))
 }
 

@@ -67,6 +67,7 @@ pub(crate) fn fill(
     let is_whole =
         !is_runoff && (has_local_lines || (found.len() == 1 && (!is_one_of_several || contest.is_for_lists)));
 
+    let answers = usual_answers(&found);
     let mut papers = Vec::new();
     for (constituency, names) in &found {
         let has_a_name = |(_, own): &&(String, Vec<&str>)| {
@@ -96,7 +97,7 @@ pub(crate) fn fill(
         for found in names.iter().filter(|found| !on_paper.contains(found.name)) {
             let role = words::option_role(found.name);
             let is_allowed = if contest.terms.choices.is_question() {
-                matches!(role, OptionRole::Yes | OptionRole::No) && own.is_none()
+                answers.contains(&found.name) && own.is_none()
             } else {
                 own.is_none() || role == OptionRole::AgainstAll || paper.is_others(found.name)
             };
@@ -104,7 +105,12 @@ pub(crate) fn fill(
             if is_allowed || (!found.has_votes && !is_runoff && paper.line(found.name).is_some()) {
                 options.push(found.name.to_owned());
             } else if found.has_votes || !is_runoff {
-                ask_about_name(found, own.map_or(&["yes", "no"][..], |(_, own)| own), is_runoff, asker);
+                let is_motion = contest.terms.choices.is_question();
+                let offered = own.map_or(&answers[..], |(_, own)| own);
+                match offered.iter().find(|answer| is_motion && words::option_role(answer) == role) {
+                    Some(answer) => ask_about_wording(found, answer, asker),
+                    None => ask_about_name(found, own.map_or(&["yes", "no"][..], |(_, own)| own), is_runoff, asker),
+                }
             }
         }
         // All voters may abstain, but totals without either answer were misread.
@@ -142,6 +148,15 @@ pub(crate) fn fill(
     }
     (contest.papers, contest.is_paper_given) = (papers, is_given || contest.terms.choices.is_question());
     add_figures(contest, asker);
+}
+
+/// Returns the one yes and the one no that a motion has: the plain wording if it occurs, and else the first.
+fn usual_answers<'f>(found: &[(String, Vec<Found<'f>>)]) -> Vec<&'f str> {
+    let usual = |role: OptionRole| {
+        let names = found.iter().flat_map(|(_, names)| names).map(|found| found.name);
+        names.filter(|name| words::option_role(name) == role).min_by_key(|name| !words::is_plain_answer(name))
+    };
+    [OptionRole::Yes, OptionRole::No].into_iter().filter_map(usual).collect()
 }
 
 /// Asks about votes without a constituency if other votes have one.
@@ -238,20 +253,13 @@ pub(super) fn answers_for_name(written: &str, meant: Option<&str>) -> Vec<Answer
 }
 
 fn ask_about_name(found: &Found, paper: &[&str], is_runoff: bool, asker: &mut Asker) {
-    let (written, table) = (&found.part.vote.labels[found.label], found.part.table);
+    let written = &found.part.vote.labels[found.label];
     let meant = paper
         .iter()
         .copied()
         .find(|name| words::are_alike(written, name))
         .or_else(|| nearest(written, paper.iter().copied()));
-    let mut answers = answers_for_name(written, meant);
-    let column = found.part.vote.column_of(found.label);
-    let ignored = if found.label < found.part.vote.question.candidates.len() {
-        table.column_option(Role::None, &[column])
-    } else {
-        table.skip_option(column, written)
-    };
-    answers.extend((!table.is_turned).then(|| Answer::new([ignored], msg!("choice-skip-value"))));
+    let answers = answers_for_name(written, meant).into_iter().chain(leave_out(found));
     let paper = listed(paper.iter().copied());
     let text = if is_runoff {
         msg!("ask-not-in-first-round", written, paper)
@@ -259,6 +267,28 @@ fn ask_about_name(found: &Found, paper: &[&str], is_runoff: bool, asker: &mut As
         msg!("ask-not-on-ballot", written, paper)
     };
     asker.ask(Check::ChoiceUnknown, found.part.place_of(found.label), text, answers);
+}
+
+/// Asks about an answer to a motion that begins like `answer`, but says something else. However alike they look, the
+/// question does not suggest that they are the same.
+fn ask_about_wording(found: &Found, answer: &str, asker: &mut Asker) {
+    let written = &found.part.vote.labels[found.label];
+    let apart = Answer::advice(msg!("hint-count-answers-apart"));
+    let answers = [apart].into_iter().chain(answers_for_name(written, None)).chain(leave_out(found));
+    let text = msg!("ask-other-answer", written, answer);
+    asker.ask(Check::ChoiceUnknown, found.part.place_of(found.label), text, answers);
+}
+
+/// Returns the answer that leaves out the column or the rows of a name.
+fn leave_out(found: &Found) -> Option<Answer> {
+    let (vote, table) = (found.part.vote, found.part.table);
+    let column = vote.column_of(found.label);
+    let option = if found.label < vote.question.candidates.len() {
+        table.column_option(Role::None, &[column])
+    } else {
+        table.skip_option(column, &vote.labels[found.label])
+    };
+    (!table.is_turned).then(|| Answer::new([option], msg!("choice-skip-value")))
 }
 
 /// Adds the answer that nobody gave, which has no row.

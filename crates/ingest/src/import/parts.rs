@@ -7,7 +7,7 @@ use rustc_hash::{FxHashMap, FxHasher};
 use saylau_i18n::message::{Message, msg};
 use saylau_sources::ballots::groups::pattern;
 use saylau_sources::form::ValueKind;
-use saylau_tally::count::{Account, Count};
+use saylau_tally::count::Account;
 use saylau_tally::election::Role as OptionRole;
 use saylau_tally::{Kind, Rule};
 
@@ -16,7 +16,6 @@ use super::contests::{Contest, Part};
 use super::paper::Meaning;
 use super::places::distinct;
 use super::{Answer, Argument, Request, Role, sources};
-use crate::count::loaded::Loaded;
 use crate::dictionary::cells::is_nothing;
 use crate::dictionary::names::key;
 use crate::dictionary::words;
@@ -385,25 +384,6 @@ fn check_repeated_places(part: &Part, contest: &Contest, asker: &mut Asker) {
     let text =
         msg!("ask-repeated-places", column = table.label(column), values = listed(cells.iter().map(|(cell, _)| *cell)));
     asker.ask(Check::SeveralVotes, table.name(), text, answers);
-}
-
-/// Asks how many votes a voter has, if several seats are filled and totals have more votes than ballots.
-pub(super) fn check_votes_each(loaded: &Loaded, contests: &[Contest], asker: &mut Asker) {
-    let exceeds = |count: &Count| {
-        count.account(Account::InBoxes).is_some_and(|ballots| count.votes_cast().is_ok_and(|votes| votes > ballots))
-    };
-    for (Contest { terms, parts, .. }, count) in contests.iter().zip(&loaded.counts) {
-        if let (Some(seats @ 2..), None, Some(Rule::Plurality)) =
-            (terms.choices.seats, terms.choices.votes_each, terms.choices.rule)
-            && count.stations.iter().any(|station| exceeds(&station.count))
-        {
-            let answers = [
-                Answer::new([terms.option("votes-each", seats)], msg!("choice-up-to", allowed = seats)),
-                Answer::new([terms.option("votes-each", 1)], msg!("choice-one-mark")),
-            ];
-            asker.ask(Check::VotesEach, parts[0].table.name(), msg!("ask-votes-each-totals"), answers);
-        }
-    }
 }
 
 /// Asks about a candidate whose column is empty in every constituency, and who so stands in none.

@@ -12,10 +12,11 @@ use saylau_sources::opening::OpenSettings;
 use saylau_tally::Kind;
 use saylau_tally::election::Role as OptionRole;
 use saylau_tally::finding::{Code, Finding, Severity};
+use saylau_tally::mapping::Layout;
 
 use super::contests::{BallotPaper, Contest};
 use super::manifest::{Draft, id};
-use super::{Answer, Argument, ByProfile, ImportError, Question, Reading, Recognised, Request};
+use super::{Answer, Argument, ByProfile, ImportError, Question, Reading, Recognised, Request, remembered};
 use crate::count::load_by_profile;
 use crate::count::loaded::Loaded;
 use crate::count::totals::matching_profiles;
@@ -101,9 +102,9 @@ pub(super) fn describe(request: &Request) -> Result<Option<Recognised>, ImportEr
     let names: Vec<String> = files.iter().map(|(_, name)| name.clone()).collect();
     let sources = ElectionFile::named(&profile.name, profile.text.as_bytes())?.profile_sources(&names)?;
     draft.format.source = sources.into_iter().map(|source| SourceFormat::Totals(source.into())).collect();
-    // The profile explains all columns, and the publisher states the names.
-    draft.format.confirmed =
-        ["column", "name"].map(str::to_owned).into_iter().chain(request.reading.confirmed.iter().cloned()).collect();
+    let stated = stated_by(&profile, &loaded).iter().map(|kind| (*kind).to_owned());
+    draft.format.confirmed = stated.chain(request.reading.confirmed.iter().cloned()).collect();
+    remembered::record(&mut draft.format, &[], request);
     let name = profile.name();
     let note = match chosen {
         Some(_) => msg!("profile-used", name),
@@ -112,6 +113,19 @@ pub(super) fn describe(request: &Request) -> Result<Option<Recognised>, ImportEr
     let reading = Reading { notes: vec![note], ..Reading::default() };
     let count = (!choices.decides() && choices.votes_each.is_none() && request.paper.is_empty()).then_some(loaded);
     Ok(Some(Recognised { draft, files, reading, is_closed: None, count }))
+}
+
+/// Returns the kinds of doubt that a profile settles, as entries of `confirmed`.
+fn stated_by(profile: &Profile, loaded: &Loaded) -> &'static [&'static str] {
+    if Profile::shipped().any(|shipped| shipped == *profile) {
+        // The publisher states the names, and its further columns are known to say nothing about the rows.
+        &["column", "name", "question"]
+    } else if loaded.mappings.iter().any(|mapping| mapping.layout == Layout::Long) {
+        // The names come from the cells.
+        &["column"]
+    } else {
+        &["column", "name"]
+    }
 }
 
 /// Returns the built-in profile that fits the files, with its count. It fits if the files have every column that it

@@ -47,15 +47,16 @@ pub(super) fn record(format: &mut ElectionFormat, tables: &[Table], request: &Re
             table.filters.iter().filter(|(_, own)| own == filter).map(move |(column, _)| (table, *column))
         });
         let Some((table, column)) = columns.next() else {
-            return (!["file", "sheet"].contains(&filter.column.as_str())).then(|| filter.option());
+            return (!["file", "sheet"].contains(&filter.column.as_str())).then(|| filter.clone());
         };
         // Places that are left out of an added file were usually sent twice, or are still to come.
         let is_place = table.roles[column].is_some_and(Role::is_place);
         let header = &table.headers[column];
         let has_name = is_position(&filter.column) && !is_position(header) && !header.contains('=');
         let column = if has_name { header.clone() } else { filter.column.clone() };
-        (is_first || !is_place).then(|| RowFilter { column, ..filter.clone() }.option())
+        (is_first || !is_place).then(|| RowFilter { column, ..filter.clone() })
     });
+    let filters = filters.flat_map(RowFilter::unambiguous).map(|filter| filter.option());
     let header = stated.header.iter().map(|lines| format!("{}-{}", lines.start(), lines.end()));
     let options = (header.map(|lines| Argument::new("header", lines)))
         .chain(stated.columns.iter().map(|columns| Argument::new("column", columns)))

@@ -14,7 +14,9 @@ use super::{Argument, DraftChoices, Profile, Role};
 use crate::count::files::Files;
 use crate::count::options::Options;
 use crate::dictionary::names::key;
+use crate::dictionary::words;
 use crate::questions::asker::Asker;
+use crate::questions::misread::same_answer;
 use crate::table::filter::RowFilter;
 
 /// The files of an election and everything that the user states about them.
@@ -105,8 +107,12 @@ impl<'a> Request<'a> {
         let names = reading.same.iter().filter(|(spelling, name)| key(spelling) == key(name)).map(|(_, name)| name);
         names.chain(self.others).for_each(|name| asker.confirm(format!("name={name}")));
         for filter in reading.filters.iter().filter(|filter| filter.is_only) {
-            filter.value.split(',').for_each(|value| asker.confirm(format!("value={}", value.trim())));
+            filter.values.iter().for_each(|value| asker.confirm(format!("value={value}")));
         }
+        let is_qualified = |answer: &&String| words::is_answer(answer) && !words::is_plain_answer(answer);
+        let answers = reading.same.iter().map(|(spelling, _)| spelling).filter(is_qualified);
+        answers.for_each(|answer| asker.confirm(same_answer(answer)));
+        asker.known = self.known.iter().map(|line| line.name.clone()).collect();
         asker
     }
 

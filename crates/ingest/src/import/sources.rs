@@ -15,12 +15,11 @@ use saylau_tally::count::Account;
 use super::contests::{Contest, Part};
 use super::manifest::id;
 use super::paper::Meaning;
-use super::{ReadOptions, Request, Role, group_by, roll_calls};
+use super::{ReadOptions, Request, Role, accounts, group_by, roll_calls};
 use crate::dictionary::cells::{is_nothing, mark};
 use crate::dictionary::names::is_mixed_case;
 use crate::dictionary::words;
 use crate::questions::figures::{DAY_FIRST, MONTH_FIRST};
-use crate::table::figures::sums;
 use crate::table::{RowKind, Shape, Table, ballots};
 
 /// Returns the sources of all contests. Parts that differ only in their file share one, as do the motions of a roll call.
@@ -442,8 +441,11 @@ impl Source<'_> {
             .region()
             .filter(|column| Some(*column) != part.constituency)
             .map_or_default(|column| other_spellings(table, column));
-        add_blank_to_invalid(table, &mut figures);
-        add_outside_to_issued(table, &mut figures);
+        accounts::add_blank_to_invalid(table, &mut figures);
+        let adds_outside = accounts::is_outside_on_top(part);
+        if adds_outside {
+            accounts::add_outside_to_issued(&mut figures);
+        }
         used.extend(figures.values().flatten());
         format.not_votes =
             many((0..table.width()).filter(|column| !used.contains(column) && table.has_numbers(*column)).map(name));
@@ -461,6 +463,8 @@ impl Source<'_> {
                 let account = if has_invalid && !is_abstention && matches!(account, Account::Blank | Account::Overvoted)
                 {
                     Account::Invalid
+                } else if adds_outside && *account == Account::IssuedOutside {
+                    Account::Issued
                 } else {
                     *account
                 };
@@ -483,20 +487,6 @@ pub(crate) fn parts(table: &Table) -> Vec<usize> {
     table.open_where(is_part)
 }
 
-/// Adds the columns of blank and overvoted ballots to those of the invalid ones, unless a total shows that they are
-/// among them.
-fn add_blank_to_invalid(table: &Table, figures: &mut BTreeMap<String, Vec<usize>>) {
-    let columns = |account: Account| figures.get(account.name()).cloned().unwrap_or_default();
-    let (invalid, further) =
-        (columns(Account::Invalid), [columns(Account::Blank), columns(Account::Overvoted)].concat());
-    let votes = if table.shape == Some(Shape::Wide) { table.columns(Role::Option) } else { columns(Account::Valid) };
-    let are_included =
-        |total: &usize| crate::table::figures::figures(table, *total) == sums(table, &[&votes[..], &invalid].concat());
-    if !invalid.is_empty() && !further.is_empty() && !columns(Account::InBoxes).iter().any(are_included) {
-        figures.insert(Account::Invalid.name().to_owned(), [invalid, further].concat());
-    }
-}
-
 /// Returns the times of a table, with the order of day and month that the table or else the user gives.
 fn times(table: &Table, reading: &ReadOptions) -> Option<Times> {
     let is_confirmed = |order: &str| reading.confirmed.iter().any(|entry| entry == order);
@@ -511,20 +501,6 @@ fn in_time(table: &Table, keep: Keep) -> Keep {
         Keep::First => Keep::Last,
         Keep::Last => Keep::First,
         _ => keep,
-    }
-}
-
-/// Adds the ballots that were issued outside the station to those issued, if only their sum explains the votes.
-fn add_outside_to_issued(table: &Table, figures: &mut BTreeMap<String, Vec<usize>>) {
-    let columns = |account: Account| figures.get(account.name()).cloned().unwrap_or_default();
-    let (inside, outside) = (columns(Account::Issued), columns(Account::IssuedOutside));
-    if table.shape == Some(Shape::Wide) && !inside.is_empty() && !outside.is_empty() {
-        let both = [&inside[..], &outside].concat();
-        let cast = sums(table, &[table.columns(Role::Option), columns(Account::Invalid)].concat());
-        let covers = |issued: &[usize]| sums(table, issued).iter().zip(&cast).all(|(issued, cast)| issued >= cast);
-        if covers(&both) && !covers(&inside) {
-            figures.insert(Account::Issued.name().to_owned(), both);
-        }
     }
 }
 

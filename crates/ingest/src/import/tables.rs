@@ -12,7 +12,7 @@ use saylau_sources::opening::OpenSettings;
 
 use super::contests::is_runoff;
 use super::paper::Paper;
-use super::{Argument, ImportError, Request, Role, column_questions, forms, ranks, roles, shape, totals};
+use super::{Argument, ImportError, Request, Role, accounts, column_questions, forms, ranks, roles, shape, totals};
 use crate::count::groups::Level;
 use crate::dictionary::names::key;
 use crate::dictionary::words;
@@ -84,6 +84,7 @@ pub(crate) fn read(
         }
         if table.shape == Some(Shape::Wide) {
             totals::find_candidates(table, paper.is_given(), asker);
+            accounts::release_sums_of_votes(table, request);
         }
     }
     ballots::read(&mut tables, request.passes, &request.options)?;
@@ -111,13 +112,17 @@ pub(super) fn paths(request: &Request) -> Result<Vec<(InputPath, bool)>, Error> 
     let runoff_paths: BTreeSet<InputPath> = second.iter().filter_map(|path| path.canonicalize().ok()).collect();
     let mut first = paths::expand(request.files)?;
     first.retain(|path| runoff_paths.is_empty() || !path.canonicalize().is_ok_and(|path| runoff_paths.contains(&path)));
-    let is_wanted = |(path, _): &(InputPath, bool)| {
-        let name = paths::file_name(path);
-        let stem = name.rsplit_once('.').map_or(name.as_str(), |(stem, _)| stem);
-        !is_left_out(request, "file", &[&name, &path.display().to_string(), stem])
-    };
+    let is_wanted =
+        |(path, _): &(InputPath, bool)| !is_left_out(request, "file", &file_names(path).each_ref().map(String::as_str));
     let second = second.into_iter().map(|path| (path, true));
     Ok(first.into_iter().map(|path| (path, false)).chain(second).filter(is_wanted).collect())
+}
+
+/// Returns the names by which a filter may refer to a file: with and without its ending, and its path.
+pub(super) fn file_names(path: &InputPath) -> [String; 3] {
+    let name = paths::file_name(path);
+    let stem = name.rsplit_once('.').map_or(name.as_str(), |(stem, _)| stem).to_owned();
+    [name, stem, path.display().to_string()]
 }
 
 /// Returns `true` if a filter on `column` leaves out the file or sheet with these `names`.

@@ -9,7 +9,9 @@ use saylau_tally::election::Role as OptionRole;
 use super::paper::Paper;
 use super::{Request, Role, agenda, forms, grids};
 use crate::dictionary::cells::{figure, is_nothing, mark};
+use crate::dictionary::joined::{self, SEPARATORS};
 use crate::dictionary::words;
+use crate::questions::joined::several_names;
 use crate::table::rows::Column;
 use crate::table::{Shape, Table};
 
@@ -198,7 +200,8 @@ fn find_all(table: &Table, request: &Request, paper: &Paper) -> Vec<Vote> {
     choices.iter().map(vote).collect()
 }
 
-/// Returns the separator between names in a column, if some cell has names that also occur elsewhere.
+/// Returns the separator between names in a column, if some cell has names that also occur elsewhere, or if the user
+/// has confirmed that the cells hold several.
 pub(crate) fn separator(table: &Table, column: usize, request: &Request, paper: &Paper) -> Option<String> {
     let (values, choices) = (table.filled(column), agenda::for_column(table, column, request));
     let is_question = choices.is_question() || agenda::are_answers(values.iter().map(|value| value.text.as_ref()));
@@ -233,9 +236,15 @@ pub(crate) fn separator(table: &Table, column: usize, request: &Request, paper: 
                     && (!value.text.contains(" | ") || value.text.split('|').any(|name| is_alone(name.trim()))))
         })
     };
-    ["|", ";", ",", "/", "+", " & ", " and ", " и "]
+    let proven = SEPARATORS
         .into_iter()
         .filter(separates)
-        .min_by_key(|sign| values.iter().filter(|value| !value.text.contains(sign)).count())
-        .map(str::to_owned)
+        .min_by_key(|sign| values.iter().filter(|value| !value.text.contains(sign)).count());
+    let stated = || {
+        request.asker().is_confirmed(&several_names(table, column)).then_some(())?;
+        let cells: Vec<&str> = values.iter().map(|value| value.text.as_ref()).collect();
+        let known: Vec<&str> = request.paper.iter().chain(request.known).map(|line| line.name.as_str()).collect();
+        Some(joined::find(&cells, &known)?.separator)
+    };
+    proven.or_else(stated).map(str::to_owned)
 }

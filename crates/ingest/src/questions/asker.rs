@@ -29,6 +29,8 @@ pub(crate) struct Asker {
     pub has_several_tables: bool,
     /// The place of a question that has none.
     pub default_place: String,
+    /// The names in the election that the files are added to.
+    pub known: Vec<String>,
 }
 
 /// Quotes the first few distinct values.
@@ -73,6 +75,16 @@ pub(crate) fn question_subject(table: &Table, column: usize) -> String {
 pub(crate) struct Confirm<'a> {
     pub subject: &'a str,
     pub meaning: Message,
+}
+
+impl Confirm<'_> {
+    /// Returns the entry of `confirmed` for a doubt of `check`, and the answer that writes it.
+    pub(crate) fn entry_and_answer(self, check: Check) -> (String, Answer) {
+        let Self { subject, meaning } = self;
+        let entry = if subject.is_empty() { check.code().to_owned() } else { format!("{}={subject}", check.code()) };
+        let answer = with_option("confirm", &entry, meaning);
+        (entry, answer)
+    }
 }
 
 impl Asker {
@@ -158,10 +170,9 @@ impl Asker {
         place: String,
         text: Message,
         answers: impl IntoIterator<Item = Answer>,
-        Confirm { subject, meaning }: Confirm,
+        confirm: Confirm,
     ) {
-        let entry = if subject.is_empty() { check.code().to_owned() } else { format!("{}={subject}", check.code()) };
-        let confirmation = with_option("confirm", &entry, meaning);
+        let (entry, confirmation) = confirm.entry_and_answer(check);
         self.ask_unless(entry, check, place, text, answers.into_iter().chain([confirmation]));
     }
 

@@ -7,7 +7,7 @@ use saylau_tally::count::{Account, ContestCount, StationCount};
 use saylau_tally::finding::{Code, Finding, Severity};
 
 use super::asker::{Confirm, account_name, with_option};
-use super::question::{Answer, ImportError};
+use super::question::Answer;
 use super::{Asker, Check};
 use crate::count::findings::controls::last_component;
 use crate::count::loaded::Loaded;
@@ -209,13 +209,8 @@ fn check_stated(table: &Table, count: &ContestCount, votes_each: u64, asker: &mu
     }
 }
 
-/// Checks that no station has over 5% more votes than voters. Call it once corrections and voters are entered.
-///
-/// # Errors
-///
-/// Returns the questions about such stations.
-pub fn check_voters(loaded: &Loaded) -> Result<(), ImportError> {
-    let mut asker = Asker::new(loaded.confirmed.clone());
+/// Asks about a station with over 5% more votes than voters.
+pub(super) fn check_voters(loaded: &Loaded, asker: &mut Asker) {
     for (contest, count) in loaded.election.contests.iter().zip(&loaded.counts) {
         for station in unblocked(loaded, count) {
             let Some(voters) = station.count.account(Account::OnList).filter(|voters| *voters > 0) else { continue };
@@ -237,7 +232,6 @@ pub fn check_voters(loaded: &Loaded) -> Result<(), ImportError> {
             }
         }
     }
-    asker.finish()
 }
 
 /// Asks about a station with over 5% more ballots than it issued, and about one that has voters and only zeros.

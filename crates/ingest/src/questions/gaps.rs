@@ -98,7 +98,7 @@ fn check_percentages<'s>(table: &Table, stations: impl Iterator<Item = &'s Stati
             && !is_of_voters
             && (words::is_share(header) || table.mostly(*column, |cell| cell.ends_with('%')))
     };
-    let shares = table.open_where(is_share);
+    let shares = table.open_where(|column| is_share(column) && !asker.is_other_question(table, *column));
     let pairs: Vec<(usize, usize)> = match (table.shape, &table.columns(Role::Votes)[..]) {
         (Some(Shape::Long), [votes]) => shares.first().map(|share| (*votes, *share)).into_iter().collect(),
         _ => table

@@ -8,7 +8,7 @@ use saylau_tally::mapping::Layout;
 
 use super::asker::{account_name, with_option};
 use super::question::{Answer, Argument};
-use super::{Asker, Check, figures};
+use super::{Asker, Check, figures, joined};
 use crate::count::findings::completeness::stations_in;
 use crate::count::loaded::Loaded;
 use crate::dictionary::alike::Spelling;
@@ -60,6 +60,11 @@ pub(super) fn check(loaded: &Loaded, format: &ElectionFormat, tables: &[Table], 
             let open: Vec<usize> = (0..paper.options.len()).filter(is_open).collect();
             let before = asker.len();
             if !is_listed {
+                joined::check(contest, paper, tables, asker);
+                // The other checks would take the combinations for names.
+                if asker.has_asked(&[Check::NamesJoined]) {
+                    continue;
+                }
                 names.check_odd(&open, asker);
             }
             names.check_alike(&open, asker);
@@ -276,7 +281,9 @@ impl Names<'_> {
                 let invalid = |station: &StationCount| {
                     if with_invalid { u128::from(station.count.account(Account::Invalid).unwrap_or(0)) } else { 0 }
                 };
-                with_votes > 2 && with_rest().all(|(station, rest)| own(station) == rest + invalid(station))
+                let sums = with_rest().filter(|(station, rest)| own(station) == rest + invalid(station)).count();
+                // A slip in one station does not make a candidate of the total.
+                with_votes > 2 && 2 * sums > stations.len()
             };
             let is_sum_of_pair = |[one, other]: [usize; 2]| {
                 self.votes[one] + self.votes[other] == self.votes[option]

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use saylau_i18n::message::msg;
+use saylau_i18n::message::{Message, msg};
 use saylau_manifest::ElectionFile;
 use saylau_manifest::manifest::{Columns, ElectionFormat, day};
 use saylau_sources::error::Error;
@@ -12,9 +12,10 @@ use saylau_tally::election::{ContestKind, Election};
 use toml::Spanned;
 
 use super::asker::{Asker, with_option};
-use super::figures::check_voters;
-use super::question::{Answer, ImportError, Question};
-use super::{Check, check_count, columns, rows};
+use super::joined::SEVERAL_NAMES;
+use super::misread::{self, Misreading};
+use super::question::{Answer, Argument, ImportError, Question};
+use super::{Check, check_count, check_voters, columns, rows};
 use crate::count::Input;
 use crate::count::files::{Digests, Files};
 use crate::count::loaded::Loaded;
@@ -35,6 +36,11 @@ impl StoredTables {
         Self(open())
     }
 
+    /// Like [`open`](Self::open), for the election `toml` and its files, each with its name there.
+    pub fn of_files(toml: &str, inputs: &[(InputPath, String)], files: &Files, options: &Options) -> Self {
+        Self(open_tables(toml.as_bytes(), Input { folder: &Folder::from_inputs(inputs), files, options }))
+    }
+
     /// Checks the tables that `loaded` counts, and the count itself. `toml` is the text that it was counted by. A
     /// strict check also needs a ballot paper for every contest, and no column whose role was inferred.
     ///
@@ -42,29 +48,71 @@ impl StoredTables {
     ///
     /// Returns an error if a file could not be read, or if there are questions.
     pub fn ask(self, toml: &str, loaded: &Loaded, is_strict: bool) -> Result<(), ImportError> {
-        let (format, mut tables) = (ElectionFormat::parse(toml)?, self.0?);
+        let format = ElectionFormat::parse(toml)?;
+        let questions = self.questions(&format, loaded, true, Asker::new(loaded.confirmed.clone()))?;
+        let for_folder =
+            |question| with_stored_answers(question, msg!("hint-change-files"), msg!("choice-follow-manifest"));
+        let mut questions: Vec<Question> = questions.into_iter().filter_map(for_folder).collect();
+        if is_strict {
+            questions.extend(strict_questions(&format));
+        }
+        if questions.is_empty() { check_voters(loaded, &format) } else { Err(ImportError::Questions(questions)) }
+    }
+
+    /// Like [`ask`](Self::ask), for the election that a profile has drafted.
+    pub(crate) fn ask_about_profile(
+        self,
+        format: &ElectionFormat,
+        loaded: &Loaded,
+        has_date: bool,
+        mut asker: Asker,
+    ) -> Result<(), ImportError> {
+        format.confirmed.iter().for_each(|entry| asker.confirm(entry.clone()));
+        let for_profile = |question: Question| match question.check {
+            Check::VotesEach => Some(question),
+            _ => with_stored_answers(question, msg!("hint-change-profile"), msg!("choice-follow-profile")),
+        };
+        let questions: Vec<Question> =
+            self.questions(format, loaded, has_date, asker)?.into_iter().filter_map(for_profile).collect();
+        if questions.is_empty() { Ok(()) } else { Err(ImportError::Questions(questions)) }
+    }
+
+    /// Returns what the release that drafted the election `toml` misread in the files, if they prove it.
+    pub fn misreading(self, toml: &str, loaded: &Loaded) -> Option<Misreading> {
+        misread::find(loaded, &ElectionFormat::parse(toml).ok()?, &self.counted(loaded).ok()?)
+    }
+
+    /// Returns the tables that `loaded` counts.
+    fn counted(self, loaded: &Loaded) -> Result<Vec<Table>, Error> {
         let counted: BTreeSet<&String> = loaded.sources.iter().map(|source| &source.path).collect();
-        tables.retain(|table| counted.contains(&table.stored_name));
+        Ok(self.0?.into_iter().filter(|table| counted.contains(&table.stored_name)).collect())
+    }
+
+    /// Runs all checks. Unless the election `has_date`, its date is a placeholder.
+    fn questions(
+        self,
+        format: &ElectionFormat,
+        loaded: &Loaded,
+        has_date: bool,
+        mut asker: Asker,
+    ) -> Result<Vec<Question>, Error> {
+        let tables = self.counted(loaded)?;
         let later = format.contest.iter().filter_map(|contest| day(contest.get_ref().date.as_ref()?));
         let repeated = format.annulment.iter().filter_map(|annulment| day(annulment.get_ref().repeat_date.as_ref()?));
         let Election { date, contests, .. } = &loaded.election;
         let context = rows::Context {
-            days: Some((*date, later.chain(repeated).max().unwrap_or(*date))),
+            days: Some((*date, later.chain(repeated).max().unwrap_or(*date))).filter(|_| has_date),
             is_one_day: contests.iter().all(|contest| !matches!(contest.kind, ContestKind::Custom(_))),
             ..rows::Context::default()
         };
-        let mut asker = Asker::new(loaded.confirmed.clone());
         for table in &tables {
             // The count has its own finding for figures that a source does not use.
             columns::check_unused(table, false, &mut asker);
             rows::check(table, &context, &mut asker);
         }
-        check_count(loaded, &format, &tables, &mut asker);
-        let mut questions: Vec<Question> = asker.into_questions().into_iter().filter_map(for_folder).collect();
-        if is_strict {
-            questions.extend(strict_questions(&format));
-        }
-        if questions.is_empty() { check_voters(loaded) } else { Err(ImportError::Questions(questions)) }
+        check_count(loaded, format, &tables, &mut asker);
+        misread::check(loaded, format, &tables, &mut asker);
+        Ok(asker.into_questions())
     }
 }
 
@@ -84,15 +132,16 @@ pub fn load_groups(toml: &str, inputs: &[(InputPath, String)], options: &Options
     files.load(toml, inputs, options)
 }
 
-/// Leaves a question the answers that a folder takes. Returns `None` if `confirmed` cannot dismiss it, because the count
-/// then reports it as a finding.
-fn for_folder(mut question: Question) -> Option<Question> {
-    let confirmation = with_option("confirm", question.confirmation.as_ref()?, msg!("choice-follow-manifest"));
-    question.answers.retain(|answer| answer.arguments.iter().all(|argument| argument.name == "confirm"));
+/// Leaves a question the answers that do not change how files are read: the `advice`, and to `follow` the description.
+/// Returns `None` if `confirmed` cannot dismiss it, because the count then reports it as a finding.
+fn with_stored_answers(mut question: Question, advice: Message, follow: Message) -> Option<Question> {
+    let confirmation = with_option("confirm", question.confirmation.as_ref()?, follow);
+    let only_confirms = |argument: &Argument| argument.name == "confirm" && !argument.value.starts_with(SEVERAL_NAMES);
+    question.answers.retain(|answer| answer.arguments.iter().all(only_confirms));
     if question.answers.iter().all(|answer| answer.arguments.is_empty()) {
         question.answers.push(confirmation);
     }
-    question.answers.insert(0, Answer::advice(msg!("hint-change-files")));
+    question.answers.insert(0, Answer::advice(advice));
     Some(question)
 }
 

@@ -1,5 +1,7 @@
 //! The options that select columns and rows.
 
+use std::collections::BTreeSet;
+
 use saylau_i18n::message::{Message, msg};
 use saylau_sources::nearest::did_you_mean;
 use saylau_sources::sheet::one_line;
@@ -11,15 +13,23 @@ use crate::dictionary::cells;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RowFilter {
     pub(crate) column: String,
+    /// The text after `=`, as it was given.
     pub(crate) value: String,
+    /// The values that this text stands for.
+    pub(crate) values: Vec<String>,
     pub(crate) is_only: bool,
 }
 
 impl RowFilter {
     /// Keeps only the rows with `value` in `column`. Several filters on one column keep the rows that match any, as
-    /// does a comma-separated `value`.
+    /// does a comma-separated `value`. A text in double quotes, or one that is a whole cell, is one value.
     pub fn only(column: &str, value: &str) -> Self {
-        Self { column: column.trim().to_owned(), value: value.trim().to_owned(), is_only: true }
+        let value = value.trim();
+        let values = match unquoted(value) {
+            Some(whole) => vec![whole.to_owned()],
+            None => value.split(',').map(|part| part.trim().to_owned()).collect(),
+        };
+        Self { column: column.trim().to_owned(), value: value.to_owned(), values, is_only: true }
     }
 
     /// Leaves out the rows with `value` in `column`.
@@ -27,14 +37,48 @@ impl RowFilter {
         Self { is_only: false, ..Self::only(column, value) }
     }
 
-    /// Returns `true` if `cell` is the filter's value or one of its values, ignoring case.
+    /// Returns `true` if the text has a comma that may separate values or belong to one.
+    pub(crate) fn has_comma(&self) -> bool {
+        self.value.contains(',') && unquoted(&self.value).is_none()
+    }
+
+    /// Splits the text at its commas, except where they belong to one of the `cells`.
+    pub(crate) fn keep_whole<'c>(&mut self, cells: impl Iterator<Item = &'c str>) {
+        let cells: BTreeSet<String> = cells.filter(|cell| cell.contains(',')).map(str::to_lowercase).collect();
+        if cells.is_empty() || !self.has_comma() {
+            return;
+        }
+        let parts: Vec<&str> = self.value.split(',').collect();
+        let (mut values, mut rest) = (Vec::new(), &parts[..]);
+        while !rest.is_empty() {
+            let value = |length: usize| rest[..length].join(",").trim().to_owned();
+            let length = (2..=rest.len()).rfind(|length| cells.contains(&value(*length).to_lowercase())).unwrap_or(1);
+            values.push(value(length));
+            rest = &rest[length..];
+        }
+        self.values = values;
+    }
+
+    /// Returns filters that mean the same in a file that lacks the cells of [`keep_whole`](Self::keep_whole).
+    pub(crate) fn unambiguous(self) -> Vec<Self> {
+        if !self.has_comma() || self.values.iter().all(|value| !value.contains(',')) {
+            return vec![self];
+        }
+        let quoted = |value: &String| if value.contains(',') { format!("\"{value}\"") } else { value.clone() };
+        self.values
+            .iter()
+            .map(|value| Self { is_only: self.is_only, ..Self::only(&self.column, &quoted(value)) })
+            .collect()
+    }
+
+    /// Returns `true` if `cell` is the filter's text or one of its values, ignoring case.
     pub(crate) fn matches(&self, cell: &str) -> bool {
-        let (cell, value) = (one_line(cell.trim()).to_lowercase(), self.value.to_lowercase());
+        let cell = one_line(cell.trim()).to_lowercase();
         // A day stands for all of its timestamps.
-        let is_value = |value: &str| {
-            cell == value || (cells::day_part(&cell.to_uppercase()) == value && !cells::days(value).is_empty())
+        let is_value = |value: String| {
+            cell == value || (cells::day_part(&cell.to_uppercase()) == value && !cells::days(&value).is_empty())
         };
-        is_value(&value) || value.split(',').map(str::trim).any(is_value)
+        self.values.iter().chain([&self.value]).map(|value| value.to_lowercase()).any(is_value)
     }
 
     /// Returns `true` if the `filters` on one column leave out a row or file that goes by these `names`.
@@ -43,6 +87,11 @@ impl RowFilter {
         let matches = |filter: &&Self| names.iter().any(|name| filter.matches(name));
         skip.iter().any(matches) || (!only.is_empty() && !only.iter().any(matches))
     }
+}
+
+/// Returns a text without the double quotes around it, if it has just these two.
+fn unquoted(text: &str) -> Option<&str> {
+    text.strip_prefix('"')?.strip_suffix('"').filter(|inner| !inner.contains('"'))
 }
 
 /// Resolves headers or positions such as `3,5-9` to column indices. A number in double quotes is a header.

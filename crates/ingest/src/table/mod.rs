@@ -12,6 +12,7 @@ pub(crate) mod people;
 pub(crate) mod rows;
 pub(crate) mod stored;
 pub(crate) mod trailer;
+pub(crate) mod turnout;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};

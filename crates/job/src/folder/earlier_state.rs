@@ -14,7 +14,7 @@ use crate::plan::find_file;
 
 /// The input files of a result, reconstructed from an election folder that has been amended since.
 pub(crate) struct EarlierState {
-    files: Vec<(InputPath, String)>,
+    pub files: Vec<(InputPath, String)>,
     /// The names of the files that were replaced or added after the result was produced.
     pub changed: Vec<String>,
 }
@@ -48,9 +48,14 @@ impl EarlierState {
         Ok((!state.changed.is_empty()).then_some(state))
     }
 
-    pub(crate) fn count(&self, folder: &InputPath, options: &Options) -> Result<Loaded, Error> {
+    /// Returns the text that `election.toml` had.
+    pub(crate) fn toml(&self, folder: &InputPath) -> Result<String, Error> {
         let toml = find_file(&self.files, TOML).cloned().unwrap_or_else(|| folder.join(TOML));
-        let text = toml.read_to_string().map_err(read_error(&toml))?;
+        Ok(toml.read_to_string().map_err(read_error(&toml))?)
+    }
+
+    pub(crate) fn count(&self, folder: &InputPath, options: &Options) -> Result<Loaded, Error> {
+        let text = self.toml(folder)?;
         Ok(saylau_ingest::Files::new(saylau_ingest::Digests::Compute)
             .load(&text, &self.files, options)
             .map_err(|error| error.in_folder(folder))?)

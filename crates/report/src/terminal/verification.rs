@@ -61,7 +61,9 @@ pub fn render_verification(verification: &Verification, language: Language) -> S
             let _ = writeln!(text, "{}", visible(line.get(language)));
         }
     }
-    if let Some(wrong) = &verification.wrong {
+    if verification.wrong.as_ref().is_some_and(|wrong| wrong.outcome.is_empty()) {
+        let _ = writeln!(text, "{}\n", tr!(words, "fault-remedy-files"));
+    } else if let Some(wrong) = &verification.wrong {
         let _ = writeln!(text, "{}", tr!(words, "fault-right-outcome"));
         for line in &wrong.outcome {
             let _ = writeln!(text, "    {}", visible(line.get(language)));

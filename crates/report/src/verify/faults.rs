@@ -2,8 +2,10 @@
 //!
 //! A result is first verified as its release worked it out, which shows that nobody has altered it. It is then worked
 //! out as this release does. If that gives other votes or another outcome, the result fails with the fault's name.
+//! It also fails if its inputs prove that the release misread them.
 
 use saylau_i18n::message::{Message, msg};
+use saylau_ingest::{Misreading, MisreadingKind};
 use saylau_record::difference::{Difference, json_difference};
 use saylau_record::record::{Edition, Record};
 use saylau_tally::election::{Contest, ContestKind};
@@ -12,6 +14,7 @@ use saylau_tally::outcome::{Determination, Outcome};
 use saylau_tally::rules::CustomRule;
 use saylau_tally::text::Text;
 
+use super::file_difference;
 use super::stored::translated_outcome;
 
 /// A fault of an earlier release.
@@ -29,17 +32,32 @@ pub enum Fault {
     ConditionsOf1998,
     /// A rule was applied on a day, or to an office, for which it did not hold.
     RuleOutOfPlace,
+    /// Different answers that begin with yes, or with no, were added up.
+    AnswersAddedUp,
+    /// Several names in a cell were counted as one candidate.
+    NamesJoined,
+    /// A value of `--only` or `--skip` was split at a comma that belongs to it.
+    FilterValueSplit,
+    /// The ballots that were issued outside the stations were left out of the turnout.
+    HomeVotersLeftOut,
+    /// `NaN` was counted as a candidate.
+    MissingValueCounted,
 }
 
 impl Fault {
     /// All faults, the more specific first.
-    pub const ALL: [Self; 6] = [
+    pub const ALL: [Self; 11] = [
         Self::BallotsTakenForTotals,
         Self::ListShareOfBallots,
         Self::OneListQuota,
         Self::ConditionsOf1998,
         Self::RulingAgainstLaw,
         Self::RuleOutOfPlace,
+        Self::AnswersAddedUp,
+        Self::NamesJoined,
+        Self::FilterValueSplit,
+        Self::HomeVotersLeftOut,
+        Self::MissingValueCounted,
     ];
 
     /// Returns the name of the fault in JSON and in the changelog.
@@ -51,6 +69,11 @@ impl Fault {
             Self::RulingAgainstLaw => "ruling-against-law",
             Self::ConditionsOf1998 => "conditions-of-1998",
             Self::RuleOutOfPlace => "rule-out-of-place",
+            Self::AnswersAddedUp => "answers-added-up",
+            Self::NamesJoined => "names-joined",
+            Self::FilterValueSplit => "filter-value-split",
+            Self::HomeVotersLeftOut => "home-voters-left-out",
+            Self::MissingValueCounted => "missing-value-counted",
         }
     }
 
@@ -63,6 +86,11 @@ impl Fault {
             Self::RulingAgainstLaw => msg!("fault-ruling-against-law"),
             Self::ConditionsOf1998 => msg!("fault-conditions-of-1998"),
             Self::RuleOutOfPlace => msg!("fault-rule-out-of-place"),
+            Self::AnswersAddedUp => msg!("fault-answers-added-up"),
+            Self::NamesJoined => msg!("fault-names-joined"),
+            Self::FilterValueSplit => msg!("fault-filter-value-split"),
+            Self::HomeVotersLeftOut => msg!("fault-home-voters-left-out"),
+            Self::MissingValueCounted => msg!("fault-missing-value-counted"),
         }
     }
 
@@ -70,7 +98,13 @@ impl Fault {
     fn explains(self, record: &Record, contest: &Contest, (stored, right): (&Determination, &Determination)) -> bool {
         let has_step = |determination: &Determination, key| determination.steps.iter().any(|step| step.key == key);
         match self {
-            Self::BallotsTakenForTotals => false,
+            // Only the inputs show these.
+            Self::BallotsTakenForTotals
+            | Self::AnswersAddedUp
+            | Self::NamesJoined
+            | Self::FilterValueSplit
+            | Self::HomeVotersLeftOut
+            | Self::MissingValueCounted => false,
             Self::ListShareOfBallots => {
                 matches!(contest.kind, ContestKind::Custom(CustomRule::PartyList { .. })) && contest.votes_each > 1
             }
@@ -93,7 +127,7 @@ impl Fault {
 pub struct WrongResult {
     /// The cause.
     pub fault: Fault,
-    /// The right outcome, as lines of text.
+    /// The right outcome, as lines of text. It is empty if the files were misread, and must be imported again.
     pub outcome: Vec<Text>,
 }
 
@@ -126,6 +160,19 @@ pub(super) fn in_sums(record: &Record, right: &Record) -> Option<(WrongResult, D
     let difference = json_difference("sums", &right.sums, &record.sums)?;
     let outcome = translated_outcome(by_todays_law(right).as_ref().unwrap_or(right));
     Some((WrongResult { fault: Fault::BallotsTakenForTotals, outcome }, difference))
+}
+
+/// Names the fault that the files of an election folder show.
+pub(super) fn in_reading(misreading: &Misreading) -> (WrongResult, Difference) {
+    let fault = match misreading.kind {
+        MisreadingKind::AnswersAddedUp => Fault::AnswersAddedUp,
+        MisreadingKind::NamesJoined => Fault::NamesJoined,
+        MisreadingKind::FilterValueSplit => Fault::FilterValueSplit,
+        MisreadingKind::HomeVotersLeftOut => Fault::HomeVotersLeftOut,
+        MisreadingKind::MissingValueCounted => Fault::MissingValueCounted,
+    };
+    let difference = file_difference("election.toml", msg!("expected-right-reading"), misreading.evidence.clone());
+    (WrongResult { fault, outcome: Vec::new() }, difference)
 }
 
 /// Decides a record again, without the decisions that the law no longer asks for and the runoffs that it rules out.

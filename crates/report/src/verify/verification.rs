@@ -75,6 +75,12 @@ impl Verification {
         self.wrong = Some(wrong);
     }
 
+    /// Fails the verification of an unaltered result, because its release misread the inputs.
+    #[doc(hidden)]
+    pub fn report_misreading(&mut self, misreading: &saylau_ingest::Misreading) {
+        self.report_fault(super::faults::in_reading(misreading));
+    }
+
     /// Fails the verification unless the result names an independently known commission and enough of its members have
     /// signed. The name alone proves nothing, since anyone can copy a published commission into a result.
     pub fn compare_with(&mut self, known: &Known) {

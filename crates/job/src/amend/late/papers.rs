@@ -21,7 +21,7 @@ use crate::contests::{
     shares_candidates,
 };
 use crate::names::{area_key, matches_name, names_match, quoted_names};
-use crate::options::request::ask;
+use crate::options::request::{ask, other_spelling_answer};
 
 /// A contest of late files, mapped to the election's IDs.
 pub(in crate::amend) struct MappedContest {
@@ -167,6 +167,7 @@ impl Editor<'_> {
         let known = target.constituencies[index].clone();
         let is_open = known.options.is_empty() || is_second_round(target) || self.stated(&target.id)?.has_open_paper();
         let found: Vec<_> = paper.options.iter().map(|option| self.find_option(option, &known.options)).collect();
+        self.check_answers(addition, incoming, paper, &known)?;
         let mut ids = Vec::new();
         for (option, found_id) in paper.options.iter().zip(&found) {
             if let Some(id) = found_id {
@@ -214,8 +215,14 @@ impl Editor<'_> {
         Err(ask(Check::FigureMissing, &addition.file, text, answers))
     }
 
-    /// Finds an option of the files among the `known` ones: by name, by a spelling that other files use, or by role.
+    /// Finds an option of the files among the `known` ones: by name, or else by role.
     fn find_option(&self, option: &BallotOption, known: &[BallotOption]) -> Option<Id> {
+        let by_role = || known.iter().find(|other| option.role != Role::Contender && other.role == option.role);
+        self.find_by_name(option, known).or_else(by_role).map(|other| other.id.clone())
+    }
+
+    /// Finds an option of the files among the `known` ones by its name, or by a spelling that other files use.
+    fn find_by_name<'k>(&self, option: &BallotOption, known: &'k [BallotOption]) -> Option<&'k BallotOption> {
         let written = option_name(option);
         let has_spelling = |other: &&BallotOption| {
             self.loaded
@@ -224,11 +231,39 @@ impl Editor<'_> {
                 .any(|mapping| mapping.choices.get(written).is_some_and(|id| id == other.id.as_str()))
         };
         let exact = known.iter().find(|other| other.id == option.id || option_name(other) == written);
-        let found = exact
+        exact
             .or_else(|| known.iter().find(|other| matches_name(&other.id, &other.name, written)))
             .or_else(|| known.iter().find(has_spelling))
-            .or_else(|| known.iter().find(|other| option.role != Role::Contender && other.role == option.role));
-        found.map(|other| other.id.clone())
+    }
+
+    /// Asks about an answer with votes that has the role of a `known` one but says something else, as
+    /// `Yes, with changes` does beside `Yes`.
+    fn check_answers(
+        &self,
+        addition: &Addition,
+        incoming: &Id,
+        paper: &Constituency,
+        known: &Constituency,
+    ) -> Result<(), ImportError> {
+        let stations = counted_stations(&addition.loaded, incoming);
+        for (index, option) in
+            paper.options.iter().enumerate().filter(|(_, own)| matches!(own.role, Role::Yes | Role::No))
+        {
+            let Some(other) = known.options.iter().find(|other| other.role == option.role) else { continue };
+            let (written, answer) = (option_name(option), option_name(other));
+            // An answer that a person has named in `election.toml` may have any wording.
+            let is_plain = |name| words::is_plain_answer(name) || words::option_role(name) != option.role;
+            let has_votes = stations.iter().any(|own| own.constituency == paper.id && own.count.votes[index] > 0);
+            if has_votes
+                && !(is_plain(written) && is_plain(answer))
+                && self.find_by_name(option, &known.options).is_none()
+            {
+                let spoilt = Answer::new([Argument::new("invalid", written)], msg!("choice-spoilt-ballot"));
+                let text = msg!("ask-other-answer", written, answer);
+                return Err(ask(Check::ChoiceUnknown, &addition.file, text, [other_spelling_answer(written), spoilt]));
+            }
+        }
+        Ok(())
     }
 
     /// Asks about a name that is not on the ballot paper, unless the paper `is_open`, the name resembles no other, and
