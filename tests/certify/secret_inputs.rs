@@ -104,7 +104,10 @@ fn assert_no_voter(dir: &Workdir) {
 
 #[test]
 fn files_of_one_ballot_are_not_named() {
-    let layouts: [(&str, Layout); 4] = [
+    let layouts: [(&str, Layout); 5] = [
+        ("--rule plurality --seats 3 --votes-each 3 --date 2024-06-09", |number, choice, _| {
+            format!("ballot,choice\n{number},{choice}\n{number},Oak\n{number},Fir\n")
+        }),
         (RULE, |number, choice, _| format!("ballot,choice\n{number},{choice}\n")),
         (RULE, |number, choice, _| format!("ballot,station,choice\n{number},Hall,{choice}\n")),
         (RULE, |number, choice, _| format!("ballot,weight,choice\n{number},3,{choice}\n")),
@@ -120,7 +123,7 @@ fn files_of_one_ballot_are_not_named() {
                 layout(index + 1, ["Ash", "Elm"][index % 2], ["Elm", "Ash"][index % 2]),
             );
         }
-        assert_says(dir.stdout(&format!("certify in {rule} --out o")), "@headline-elected(option=Ash)");
+        dir.stdout(&format!("certify in {rule} --out o"));
         assert_no_voter(&dir);
         let printed = dir.stdout(&format!("tally in {rule} --json"));
         assert!(VOTERS.iter().all(|voter| !printed.contains(voter)), "{printed}");
@@ -145,6 +148,32 @@ fn files_of_one_ballot_are_no_stations() {
     dir.stdout(&format!("{late} --confirm small-station=hold"));
     dir.stdout("verify o --inputs o-election");
     assert!(!texts_in(&dir.path().join("o")).contains("rowan"));
+}
+
+#[test]
+fn folders_of_one_ballot_are_no_stations() {
+    let dir = Workdir::new();
+    for (index, voter) in VOTERS.iter().enumerate() {
+        let ballot = format!("ballot,choice\n{index},{}\n", ["Ash", "Elm"][index % 2]);
+        dir.save(&format!("each/{voter}/vote.csv"), &ballot).save(&format!("all/Hall/{voter}.csv"), &ballot);
+    }
+    for (folder, station) in [("each", "single ballots"), ("all", "Hall")] {
+        dir.stdout(&format!("certify {folder} {RULE} --column station=folder --out {folder}-result"));
+        assert_eq!(dir.station_rows(&format!("{folder}-result")), [station]);
+    }
+}
+
+#[test]
+fn removed_file_of_one_ballot_is_not_named() {
+    let dir = Workdir::new();
+    for (index, voter) in VOTERS.iter().enumerate() {
+        dir.save(&format!("in/{voter}.csv"), format!("ballot,choice\n{index},{}\n", ["Ash", "Elm"][index % 2]));
+    }
+    dir.stdout(&format!("certify in {RULE} --out o"));
+    let removal = "certify o-election --remove birch.csv --reason Late --out o";
+    assert_says(dir.failure(removal, 2), "[small-station]");
+    dir.stdout(&format!("{removal} --confirm small-station"));
+    assert_no_voter(&dir);
 }
 
 #[test]

@@ -9,6 +9,7 @@ use saylau_ingest::import::ImportError;
 use saylau_ingest::{Check, Error, Loaded, Question, ballots_cast};
 use saylau_manifest::Purpose;
 use saylau_manifest::manifest::unspanned;
+use saylau_record::secrecy::OMITTED;
 use saylau_tally::count::StationCount;
 use saylau_tally::election::Contest;
 use saylau_tally::secrecy::Merging;
@@ -29,6 +30,10 @@ impl Editor<'_> {
         }
         if removed.is_empty() {
             return Ok(());
+        }
+        // The result repeats the notice, so it must not name the file of a voter.
+        for name in removed.iter_mut().filter(|name| self.loaded.secrecy.personal_files.contains(*name)) {
+            OMITTED.clone_into(name);
         }
         let notice = self.act_notice(&msg!("files-removed", files = quoted_names(&removed)));
         self.format().add_notice(&notice);
