@@ -146,7 +146,7 @@ export async function verified({ page, work, saylau, expect, same, until, quiet,
   await picture(page, "verify-forged-report");
 
   // The whole Majilis, in whose report two parties have changed places. The seats are the official ones.
-  const majilis = join(work, "majilis"), seats = "Seats by party: Otan — 42; AIST — 11; Asar — 4";
+  const majilis = join(work, "majilis"), seats = "Seats by party: Otan — 42; Independents — 18; AIST — 11; Asar — 4";
   same(saylau("certify", "fixtures/history/parliament-2004", "--out", majilis).status, 0, "the Majilis is certified");
   const genuine = await drop(majilis);
   same([await tone(), genuine.failed], ["good", []], "the report of the Majilis");
@@ -180,6 +180,7 @@ export async function verified({ page, work, saylau, expect, same, until, quiet,
   const supposed = await drop(whatIf);
   same([await tone(), supposed.verdict, supposed.failed], ["open", words.verdict.whatIf, []], "the verdict on a what-if");
   expect(supposed.summary.includes("would win") && !/elected/i.test(supposed.summary), `a what-if elects nobody: ${supposed.summary.slice(0, 400)}`);
+  expect(supposed.checks.includes(words.why["what-if"]), "nothing says that a what-if could be certified");
   await picture(page, "verify-what-if");
   same((await dropForged(whatIf, markup => markup.replace(/state now">[^<]*/g, 'state final">Final count'))).failed, [words.reasons.report], "a what-if that calls itself final");
   for (const language of Saylau.LANGUAGES) {

@@ -141,6 +141,19 @@ fn no_wins_a_runoff_and_late_files_keep_it_unelected() {
 }
 
 #[test]
+fn stated_role_needs_no_known_name() {
+    let dir = Workdir::new();
+    dir.save("t.csv", "candidate,votes\nAnn Ash,30\nEmpty Chair,70\n");
+    let run = dir.run(&format!("certify t.csv {PLURALITY} --out first"), &["--same", "Empty Chair=Empty Chair"]);
+    assert_eq!(run.code, Some(0), "{}", run.stderr);
+    let (toml, id) = (dir.read("first-election/election.toml"), "id = \"Empty Chair\"\n");
+    dir.save("first-election/election.toml", toml.replace(id, &format!("{id}role = \"no\"\n")));
+    dir.stdout("certify first-election --out out");
+    assert_eq!(dir.statuses(), ["Empty Chair against", "Ann Ash not-elected"]);
+    dir.assert_never_elected("Empty Chair", "first-election");
+}
+
+#[test]
 fn names_that_resemble_no_are_elected() {
     for name in ["F", "NU", "No, Min-ji", "Ron", "Noah Nolan"] {
         let dir = Workdir::new();

@@ -63,6 +63,12 @@ fn json_says_what_if() {
 }
 
 #[test]
+fn comparison_with_an_observer_says_what_if() {
+    let dir = with_what_if();
+    assert_says(dir.stdout("diff five t.csv"), WHAT_IF);
+}
+
+#[test]
 fn titles_begin_with_any_state_but_the_final_one() {
     let dir = with_what_if();
     dir.stdout(&format!("certify t.csv {MAJILIS} --voters register.csv --provisional --out night"));

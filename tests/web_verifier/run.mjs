@@ -123,7 +123,7 @@ const GROUPS = {
       const inputs = filesOf(join(ROOT, "fixtures", name));
       const { checks, failed } = mine(files, { inputs });
       expect(failed.length === 0, `${name}: ${JSON.stringify(failed)}`);
-      for (const id of ["form", "folder", "digests", "sums", "edition", "law", "findings", "relations", "rejected", "certified", "inputs"]) expect(checks.some(c => c.id === id && (c.state === "held" || c.why === "withheld")), `${name}: ${id} was not made`);
+      for (const id of ["form", "folder", "digests", "sums", "edition", "law", "findings", "relations", "rejected", "certified", "inputs"]) expect(checks.some(c => c.id === id && (c.state === "held" || ["withheld", "provisional", "what-if"].includes(c.why))), `${name}: ${id} was not made`);
       for (const language of Saylau.LANGUAGES) for (const check of checks) expect(!/undefined|\{|NaN/.test(Saylau.tell(check, language).lines.join()), `${name}: ${check.id} in ${language}`);
       checked += 1;
     }
@@ -631,7 +631,7 @@ GROUPS.votes = () => {
     if (saylau("vote", folder, "--out", out, "--provisional").status !== 0) { expect(name.startsWith("bad-"), `${name}: no result of the vote`); continue; }
     const files = filesOf(out), { checks, failed } = mine(files, { inputs: filesOf(folder) });
     expect(!failed.length, `${name}: ${JSON.stringify(failed)}`);
-    for (const id of ["form", "folder", "digests", "wording", "decision", "findings", "rejected", "settled", "inputs"]) expect(checks.find(c => c.id === id)?.state === "held", `${name}: ${id} was not made`);
+    for (const id of ["form", "folder", "digests", "wording", "decision", "findings", "rejected", "settled", "inputs"]) expect(checks.some(c => c.id === id && (c.state === "held" || c.why === "provisional")), `${name}: ${id} was not made`);
     expect((checks.find(c => c.id === "votes").state === "held") === files.has("votes.csv"), `${name}: the list by name`);
     const record = JSON.parse(new TextDecoder().decode(files.get("record.json")));
     for (const language of Saylau.LANGUAGES) {

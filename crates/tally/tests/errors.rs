@@ -106,7 +106,7 @@ fn rejects_invalid_roles_and_seats() {
         poll(President, &[("against-all", 2)]),
         poll(crate::polls::REFERENDUM, &[("yes", 1), ("a", 2)]),
         poll(crate::polls::REFERENDUM, &[("yes", 1)]),
-        poll(Custom(CustomRule::Plurality { seats: 1 }), &[("no", 1), ("a", 2)]),
+        poll(Custom(CustomRule::Plurality { seats: 1 }), &[("yes", 1), ("a", 2)]),
         poll(
             Custom(CustomRule::Question { quorum: None, bar: Threshold::MAJORITY, base: Base::Valid }),
             &[("a", 1), ("b", 2)],

@@ -14,6 +14,7 @@ use saylau_tally::share::Ratio;
 use saylau_tally::text::{Id, Language, visible};
 
 use crate::view::closeness::describe_change;
+use crate::view::status::status_banner;
 use crate::view::{lookup, titles};
 
 /// The maximum number of stations listed in the terminal. The counting sheet lists all of them.
@@ -43,7 +44,8 @@ pub fn render_audit_stations(record: &Record, audit: &Audit, language: Language)
 
 /// Renders the differences that an audit found, its risk and its conclusion.
 pub fn render_audit(record: &Record, audit: &Audit, language: Language) -> String {
-    AuditFormatter::new(record, &audit.frame, language).render_assessment(audit)
+    let banner = status_banner(record, language).map_or_default(|banner| banner + ".\n");
+    banner + AuditFormatter::new(record, &audit.frame, language).render_assessment(audit).as_str()
 }
 
 /// Formats an audit in one language.

@@ -10,12 +10,12 @@ use super::comparison::{MAX_LISTED, figure_line};
 use crate::comparison::ComparedFigure;
 use crate::observed::{Difference, Observation};
 use crate::view::corrections::place_name;
-use crate::view::{annulments, titles};
+use crate::view::{annulments, status, titles};
 
 /// Renders the number of matching stations, each difference, the effect on the outcomes, and what could not be
 /// compared.
 pub fn render_observation(observation: &Observation, language: Language) -> String {
-    let words = &Words::new(language);
+    let words = &Words::new(language).for_what_if(observation.record.is_what_if());
     let compared = (!observation.is_empty())
         .then(|| [header_lines, difference_lines, outcome_lines].into_iter())
         .into_iter()
@@ -39,11 +39,10 @@ fn header_lines(observation: &Observation, words: &Words) -> Vec<String> {
         .number("stations", observation.stations_compared + unmatched as u64, words)
         .number("differences", observation.differences.len() as u64, words)
         .number("figures", observation.figures_compared, words);
-    vec![
-        words.say(key!("observed-agree"), &values),
-        words.say(key!("observed-of"), &values),
-        format!("SHA-256 {}", observation.record_sha256),
-    ]
+    let mut lines = vec![words.say(key!("observed-agree"), &values), words.say(key!("observed-of"), &values)];
+    lines.extend(status::banner(&observation.record, words).map(|banner| banner + "."));
+    lines.push(format!("SHA-256 {}", observation.record_sha256));
+    lines
 }
 
 fn difference_lines(observation: &Observation, words: &Words) -> Vec<String> {

@@ -87,7 +87,8 @@ pub struct Refusal<'a> {
 impl Refusal<'_> {
     /// Renders every reason, followed by advice. Returns an empty string if the election can be certified.
     pub fn text(&self, language: Language) -> String {
-        let (mut text, words) = (String::new(), &Words::new(language));
+        let (mut text, words) =
+            (String::new(), &Words::new(language).for_what_if(self.certification.election.is_what_if()));
         if self.certification.can_be_certified() {
             return text;
         }

@@ -26,6 +26,9 @@ pub fn render_to_sign(to_sign: &ToSign, language: Language) -> String {
     }
     let (title, days) = (titles::election(&record.election, &words), rounds::format_dates(record, &words));
     let mut text = format!("{}\n  {title}, {days}\n", tr!(words, "signatures-to-sign"));
+    if record.is_what_if() {
+        let _ = writeln!(text, "  {}.", tr!(words, "state-what-if"));
+    }
     if record.provisional {
         let _ = writeln!(text, "  {}", tr!(words, "standing-provisional"));
     }

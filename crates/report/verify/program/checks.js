@@ -2,7 +2,7 @@
 
 /**
  * The checks of a result in their order; `needs` are those without which one cannot be made, and `edits` finds the figures that made it fail.
- * One that `onlyRefutes` can fail, but looks at too little to pass.
+ * One that finds nothing is still not listed as passed if `unproven` gives a reason.
  */
 const CHECKS = [
   { id: "form", run: checkForm, needs: [] },
@@ -17,8 +17,8 @@ const CHECKS = [
   { id: "relations", run: checkRelations, needs: ["sums", "findings"] },
   { id: "secrecy", run: checkSecrecy, needs: ["sums", "findings"], when: r => r.record.secrecy.min_ballots.some(n => n > 0) || r.findings.some(ofSecrecy) },
   { id: "rejected", run: checkRejected, needs: ["form"] },
-  { id: "certified", run: checkCertified, needs: ["form", "findings"] },
-  { id: "report", run: checkReport, needs: ["sums", "law"], edits: annulledEdits, onlyRefutes: true },
+  { id: "certified", run: checkCertified, needs: ["form", "findings"], unproven: ({ record }) => (isWhatIf(record) ? "what-if" : record.provisional && "provisional") },
+  { id: "report", run: checkReport, needs: ["sums", "law"], edits: annulledEdits, unproven: () => "report-in-part" },
   { id: "signatures", run: checkSignatures, needs: ["form"], when: r => !!r.record.commission || [...r.files.keys()].some(n => n.startsWith("signatures/")) },
 ];
 
@@ -45,10 +45,11 @@ function* checkResult({ files, schema, voteSchema, inputs = new Map(), proofs = 
   const result = { files, schema, voteSchema, audit, root, vote: isVote(files) };
   const states = {}, checks = [];
   const kept = check => { checks.push(check); return check; };
-  for (const { id, run, needs, when, edits, onlyRefutes } of result.vote ? VOTE_CHECKS : CHECKS) {
+  for (const { id, run, needs, when, edits, unproven } of result.vote ? VOTE_CHECKS : CHECKS) {
     const unmet = needs.find(n => states[n] !== "held");
     let check = unmet ? { state: "not-made", why: "needs", needs: unmet } : when && !when(result) ? { state: "not-made", why: `no-${id}` } : made(run, result);
-    if (onlyRefutes && check.state === "held") check = { state: "not-made", why: `${id}-in-part` };
+    const why = check.state === "held" && unproven?.(result);
+    if (why) check = { state: "not-made", why };
     // The check of the folder has already named the missing files.
     if (check.difference?.reason === "file-missing" && missingFiles(checks)) check = { state: "not-made", why: "file-missing" };
     if (check.difference && edits) check.difference.edits = editsOf(result, edits);

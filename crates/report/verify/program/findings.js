@@ -171,7 +171,7 @@ function checkRejected({ files, record }) {
 }
 
 function checkCertified({ record, findings }) {
-  if (record.provisional) return { provisional: true };
+  if (record.provisional) return {};
   const open = findings.find(f => f.severity === "blocking" && f.accepted !== "yes");
   if (open) fail("blocking", open.where, "yes", "no");
   for (const { contest, stations, missing = [], regions = [] } of record.expected ?? []) {
@@ -183,5 +183,5 @@ function checkCertified({ record, findings }) {
     const unresolved = determinations.find(d => d.outcome.kind === "unresolved");
     if (unresolved) fail("unresolved", `${contest}, ${unresolved.constituency}`);
   }
-  return { provisional: false };
+  return {};
 }

@@ -64,11 +64,11 @@ function checkDecision({ record }) {
 
 /** Nobody certifies a vote, but one that is not provisional leaves nothing open. */
 function checkSettled({ record, findings }) {
-  if (record.provisional) return { provisional: true };
+  if (record.provisional) return {};
   const open = findings.find(f => f.severity === "blocking");
   if (open) fail("blocking", open.where);
   if (record.decision.outcome === "unresolved") fail("unresolved", "record.decision.outcome");
-  return { provisional: false };
+  return {};
 }
 
 const VOTE_CHECKS = [
@@ -80,5 +80,5 @@ const VOTE_CHECKS = [
   { id: "decision", run: checkDecision, needs: ["form"] },
   { id: "findings", run: checkFindings, needs: ["form"] },
   { id: "rejected", run: checkRejected, needs: ["form"] },
-  { id: "settled", run: checkSettled, needs: ["form", "findings"] },
+  { id: "settled", run: checkSettled, needs: ["form", "findings"], unproven: ({ record }) => record.provisional && "provisional" },
 ];
