@@ -141,6 +141,30 @@ fn no_wins_a_runoff_and_late_files_keep_it_unelected() {
 }
 
 #[test]
+fn audit_confirms_that_no_has_won() {
+    let dir = Workdir::new();
+    let votes = |station: u64| (20 + station, 80 + station);
+    let table = |header: &str, row: &dyn Fn(u64) -> String| {
+        (1..=40).map(row).fold(format!("{header}\n"), |all, row| all + &row)
+    };
+    let rows = |station| format!("{station},Ann Ash,{}\n{station},No,{}\n", votes(station).0, votes(station).1);
+    dir.save("t.csv", table("station,candidate,votes", &rows));
+    dir.save("register.csv", table("station,voters", &|station| format!("{station},200\n")));
+    dir.stdout(&format!("certify t.csv {PLURALITY} --same No=No --voters register.csv --out out"));
+    dir.stdout("audit draw out --seed 314159265358979323846264");
+    let counted = |line: &str| match line.split(',').nth(3).unwrap().parse().map(votes) {
+        Ok((ann, no)) => format!("{},{ann},{no},0", line.trim_end_matches(',')),
+        Err(_) => line.to_owned(),
+    };
+    dir.save("counts.csv", dir.read("out-audit/counts.csv").lines().map(counted).collect::<Vec<_>>().join("\n") + "\n");
+    assert_says(dir.stdout("audit assess out counts.csv --seed 314159265358979323846264"), "@audit-confirmed()");
+    if let Some(mut command) = crate::node::script("verify.mjs") {
+        let output = command.args(["out", "out-audit"].map(|name| dir.path().join(name))).output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
+    }
+}
+
+#[test]
 fn stated_role_needs_no_known_name() {
     let dir = Workdir::new();
     dir.save("t.csv", "candidate,votes\nAnn Ash,30\nEmpty Chair,70\n");
