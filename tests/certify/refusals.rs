@@ -189,13 +189,17 @@ fn names_that_resemble_no_are_elected() {
 }
 
 #[test]
-fn results_that_elected_no_still_verify() {
-    for (name, refusal) in [("no-elected", "No"), ("none-of-the-above-elected", "None of the above")] {
+fn results_that_elected_no_open_and_name_the_fault() {
+    for (name, refusal) in [("faulty-no-elected", "No"), ("faulty-none-of-the-above-elected", "None of the above")] {
         let (stored, dir) = (released("0.8.0"), Workdir::new());
         let folder = stored.path().join("0.8.0").join(name);
         crate::program::copy_folder(&folder, &dir.path().join("old"));
         assert!(dir.read("old/result/outcome.csv").contains(",elected,1"));
-        dir.stdout("verify old/result --inputs old/election");
+        for line in ["verify old/result", "verify old/result --inputs old/election"] {
+            let verdict = dir.failure(line, 1);
+            assert_says(&verdict, "@verdict-wrong(program=saylau 0.8.0)");
+            assert_says(&verdict, "@fault-refusal-elected()");
+        }
         assert!(web_verifier::check(&folder.join("result")).is_none_or(|(passed, _)| passed));
         dir.stdout("certify old/election --out out");
         dir.assert_never_elected(refusal, "old/election");

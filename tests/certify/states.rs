@@ -79,7 +79,9 @@ fn titles_begin_with_any_state_but_the_final_one() {
         let proved = dir.stdout(&format!("prove {result} 1 --out proof.json"));
         let pages = [&format!("{result}/report.html"), "protocol.html", "proof.html"].map(|page| dir.read(page));
         for label in labels {
-            pages.iter().for_each(|page| assert_says(title(page), label));
+            for page in &pages {
+                assert_says(title(page), label);
+            }
             assert_says(&proved, label);
         }
     }

@@ -75,3 +75,22 @@ fn signs_tell_answers_apart() {
         assert!(result.votes.contains(&format!("{one} 3")), "{}{}", result.votes, result.run.stderr);
     }
 }
+
+#[test]
+fn vote_against_all_with_a_proposal_is_another_answer() {
+    let table = |other: &str| ballots(&[("Ann Ash", 4), ("None of the above", 3), (other, 2)]);
+    Election::new(&CLUB, &table("\"None of the above, abolish the post\"")).assert_asks(&[], "@ask-other-answer()");
+    assert_eq!(Election::new(&CLUB, &table("Against all")).votes(&[]), "Ann Ash 4, None of the above 5");
+}
+
+#[test]
+fn column_of_no_among_candidates_is_counted_in_every_file() {
+    let file = |station: u8| format!("station,Ann Ash,Bo Elm,No\n{station},4{station},25,35\n");
+    let election = Election::new(&CLUB, &file(1));
+    election.assert_asks(&[], "@ask-name-candidate(name=No)");
+    assert_eq!(election.votes(&["--candidates=Ann Ash,Bo Elm,No"]), "Ann Ash 41, Bo Elm 25, No 35");
+
+    let election = Election::with_files(&[("a.csv", &file(1)), ("b.csv", &file(2))]);
+    election.expect_exit(0, &["a.csv --same No=No", &CLUB.join(" ")], &[]);
+    election.assert_prints("tally o-election b.csv", "No 70");
+}

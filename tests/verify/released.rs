@@ -160,7 +160,8 @@ const RIGHT_OUTCOMES: [(&str, &str); 6] = [
 
 #[test]
 fn wrong_result_is_unaltered_and_fails_with_the_right_outcome() {
-    let codes = RIGHT_OUTCOMES.iter().map(|(code, _)| *code).chain(MISREADINGS);
+    // `certify/refusals.rs` tests the first fault.
+    let codes = ["refusal-elected"].into_iter().chain(RIGHT_OUTCOMES.map(|(code, _)| code)).chain(MISREADINGS);
     assert_eq!(codes.collect::<Vec<_>>(), Fault::ALL.map(Fault::code));
     let (folder, changelog) = (released("0.7.0"), include_str!("../../CHANGELOG.md"));
     for (code, outcome) in RIGHT_OUTCOMES {

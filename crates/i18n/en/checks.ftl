@@ -83,6 +83,7 @@ fault-one-list-quota = Only one list met the threshold, and the quota was made f
 fault-ruling-against-law = A ruling or a lot decided a point that the law settles otherwise.
 fault-conditions-of-1998 = The turnout and the least share that the law required until May 1999 were not checked.
 fault-rule-out-of-place = A rule was applied that did not hold on that day or for that office.
+fault-refusal-elected = An answer such as “No” or “None of the above” was elected like a candidate.
 fault-answers-added-up = Different answers were added up, because they begin with the same yes or no.
 fault-names-joined = Several names in one cell were counted as one candidate.
 fault-filter-value-split = A value of --only or --skip has a comma, and also selected the rows of its parts.

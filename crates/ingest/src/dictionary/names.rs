@@ -34,7 +34,7 @@ fn meaningful_signs(name: &str) -> impl Iterator<Item = char> {
     })
 }
 
-/// Returns a key that is equal for the wordings of one answer to a motion: `Yes`, `For` and `Да` have one, and
+/// Returns a key that is equal for the wordings of one answer: `Yes`, `For` and `Да` have one, and
 /// `Yes, with changes` has its own.
 pub(crate) fn answer_key(name: &str) -> String {
     if words::is_plain_answer(name) { format!("\0{:?}", words::option_role(name)) } else { key(name) }

@@ -157,10 +157,13 @@ pub(crate) fn is_answer(name: &str) -> bool {
     matches!(option_role(name), OptionRole::Yes | OptionRole::No)
 }
 
-/// Returns `true` if a name is yes or no and says nothing else, as `Yes, I agree` does and `Yes, with changes` does not.
+/// Returns `true` if a name is yes, no or against all, and says nothing else. `Yes, I agree` is plain, and
+/// `Yes, with changes` is not.
 pub fn is_plain_answer(name: &str) -> bool {
     let mut parts = name.split([',', '(', ')']).filter(|part| !part.trim().is_empty());
-    is_answer(name) && parts.all(|part| option_role(part) == option_role(name))
+    let role = option_role(name);
+    matches!(role, OptionRole::Yes | OptionRole::No | OptionRole::AgainstAll)
+        && parts.all(|part| option_role(part) == role)
 }
 
 /// Returns the kind of ballot if a choice is not a vote: invalid, blank or overvoted.

@@ -370,7 +370,8 @@ fn unify_names(parts: &mut [&mut Part], are_motions: bool, request: &Request, pa
     let confirmed: Vec<String> = confirmed.map(|(_, name)| key(name)).collect();
     let group = |name: &str| match words::option_role(name) {
         OptionRole::Yes | OptionRole::No if are_motions => answer_key(name),
-        role @ (OptionRole::AgainstAll | OptionRole::WriteIn) => format!("\0{role:?}"),
+        OptionRole::AgainstAll => answer_key(name),
+        role @ OptionRole::WriteIn => format!("\0{role:?}"),
         _ if paper.line(name).is_some_and(|line| line.name == name) => format!("\0\0{name}"),
         _ if confirmed.contains(&key(name)) => key(name).chars().chain(kazakh_letters(name)).collect(),
         _ => key(name),

@@ -22,7 +22,7 @@ pub(super) fn keep_cells_whole(request: &Request) -> ReadOptions {
     let files = paths::expand(&[request.files, request.second_round].concat()).unwrap_or_default();
     for filter in reading.filters.iter_mut().filter(|filter| filter.has_comma()) {
         let names: Vec<String> = match filter.column.as_str() {
-            "file" => files.iter().flat_map(|path| tables::file_names(path)).collect(),
+            "file" => files.iter().flat_map(tables::file_names).collect(),
             "sheet" => files.iter().flat_map(|path| sheet_names(path, request)).collect(),
             _ => continue,
         };

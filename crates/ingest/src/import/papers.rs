@@ -67,7 +67,7 @@ pub(crate) fn fill(
     let is_whole =
         !is_runoff && (has_local_lines || (found.len() == 1 && (!is_one_of_several || contest.is_for_lists)));
 
-    let answers = usual_answers(&found);
+    let (answers, is_motion) = (usual_answers(&found), contest.terms.choices.is_question());
     let mut papers = Vec::new();
     for (constituency, names) in &found {
         let has_a_name = |(_, own): &&(String, Vec<&str>)| {
@@ -94,29 +94,11 @@ pub(crate) fn fill(
         let on_paper: FxHashSet<&str> = known.clone().collect();
         let standing = known.filter(|name| is_whole || in_files.contains(name));
         let mut options: Vec<String> = standing.map(str::to_owned).collect();
-        for found in names.iter().filter(|found| !on_paper.contains(found.name)) {
-            let role = words::option_role(found.name);
-            let is_allowed = if contest.terms.choices.is_question() {
-                answers.contains(&found.name) && own.is_none()
-            } else {
-                own.is_none() || role == OptionRole::AgainstAll || paper.is_others(found.name)
-            };
-            // A table may keep a column of zeros for a candidate of the first round.
-            if is_allowed || (!found.has_votes && !is_runoff && paper.line(found.name).is_some()) {
-                options.push(found.name.to_owned());
-            } else if found.has_votes || !is_runoff {
-                let is_motion = contest.terms.choices.is_question();
-                let offered = own.map_or(&answers[..], |(_, own)| own);
-                match offered.iter().find(|answer| is_motion && words::option_role(answer) == role) {
-                    Some(answer) => ask_about_wording(found, answer, asker),
-                    None => ask_about_name(found, own.map_or(&["yes", "no"][..], |(_, own)| own), is_runoff, asker),
-                }
-            }
-        }
+        let offer = Offer { paper: own.map(|(_, own)| &own[..]), answers: &answers, is_motion, is_runoff };
+        let further = names.iter().filter(|found| !on_paper.contains(found.name));
+        options.extend(further.filter(|found| offer.admits(found, paper, asker)).map(|found| found.name.to_owned()));
         // All voters may abstain, but totals without either answer were misread.
-        if contest.terms.choices.is_question()
-            && (!names.is_empty() || contest.parts.iter().all(Part::contains_ballots) || found.len() > 1)
-        {
+        if is_motion && (!names.is_empty() || contest.parts.iter().all(Part::contains_ballots) || found.len() > 1) {
             add_missing_answer(&mut options);
         } else if names.is_empty() && options.is_empty() {
             asker.ask(
@@ -146,17 +128,55 @@ pub(crate) fn fill(
     {
         UNNAMED.clone_into(&mut only.constituency);
     }
-    (contest.papers, contest.is_paper_given) = (papers, is_given || contest.terms.choices.is_question());
+    (contest.papers, contest.is_paper_given) = (papers, is_given || is_motion);
     add_figures(contest, asker);
 }
 
-/// Returns the one yes and the one no that a motion has: the plain wording if it occurs, and else the first.
+/// What the voters of one constituency could choose.
+struct Offer<'a> {
+    /// The names on the ballot paper, if it is known.
+    paper: Option<&'a [&'a str]>,
+    /// The [usual wordings](usual_answers) in the files.
+    answers: &'a [&'a str],
+    is_motion: bool,
+    is_runoff: bool,
+}
+
+impl Offer<'_> {
+    /// Returns `true` if a name that is not on the ballot paper is an option all the same. Otherwise asks about it.
+    fn admits(&self, found: &Found, paper: &Paper, asker: &mut Asker) -> bool {
+        let role = words::option_role(found.name);
+        // A ballot paper has at most one yes, one no and one "against all".
+        let is_single = role == OptionRole::AgainstAll || (self.is_motion && words::is_answer(found.name));
+        let mut offered = self.paper.into_iter().flatten().chain(self.answers);
+        let usual = offered.find(|answer| is_single && words::option_role(answer) == role);
+        let other_wording = usual.filter(|usual| **usual != found.name);
+        let is_allowed = if self.is_motion {
+            words::is_answer(found.name) && self.paper.is_none()
+        } else {
+            self.paper.is_none() || role == OptionRole::AgainstAll || paper.is_others(found.name)
+        };
+        // A table may keep a column of zeros for a candidate of the first round.
+        let is_idle = !found.has_votes && !self.is_runoff && paper.line(found.name).is_some();
+        if is_idle || (is_allowed && other_wording.is_none()) {
+            return true;
+        }
+        match other_wording {
+            _ if self.is_runoff && !found.has_votes => {}
+            Some(usual) => ask_about_wording(found, usual, self.is_motion, asker),
+            None => ask_about_name(found, self.paper.unwrap_or(&["yes", "no"]), self.is_runoff, asker),
+        }
+        false
+    }
+}
+
+/// Returns the one wording of yes, of no and of "against all": the plain one if it occurs, and else the first.
 fn usual_answers<'f>(found: &[(String, Vec<Found<'f>>)]) -> Vec<&'f str> {
     let usual = |role: OptionRole| {
         let names = found.iter().flat_map(|(_, names)| names).map(|found| found.name);
         names.filter(|name| words::option_role(name) == role).min_by_key(|name| !words::is_plain_answer(name))
     };
-    [OptionRole::Yes, OptionRole::No].into_iter().filter_map(usual).collect()
+    [OptionRole::Yes, OptionRole::No, OptionRole::AgainstAll].into_iter().filter_map(usual).collect()
 }
 
 /// Asks about votes without a constituency if other votes have one.
@@ -269,12 +289,12 @@ fn ask_about_name(found: &Found, paper: &[&str], is_runoff: bool, asker: &mut As
     asker.ask(Check::ChoiceUnknown, found.part.place_of(found.label), text, answers);
 }
 
-/// Asks about an answer to a motion that begins like `answer`, but says something else. However alike they look, the
+/// Asks about an answer that begins like `answer`, but says something else. However alike they look, the
 /// question does not suggest that they are the same.
-fn ask_about_wording(found: &Found, answer: &str, asker: &mut Asker) {
+fn ask_about_wording(found: &Found, answer: &str, is_motion: bool, asker: &mut Asker) {
     let written = &found.part.vote.labels[found.label];
-    let apart = Answer::advice(msg!("hint-count-answers-apart"));
-    let answers = [apart].into_iter().chain(answers_for_name(written, None)).chain(leave_out(found));
+    let apart = is_motion.then(|| Answer::advice(msg!("hint-count-answers-apart")));
+    let answers = apart.into_iter().chain(answers_for_name(written, None)).chain(leave_out(found));
     let text = msg!("ask-other-answer", written, answer);
     asker.ask(Check::ChoiceUnknown, found.part.place_of(found.label), text, answers);
 }

@@ -126,9 +126,15 @@ fn by_names(table: &mut Table, request: &Request, paper: &Paper) {
     let answers = if table.has(Role::Option) { None } else { answer(OptionRole::Yes).zip(answer(OptionRole::No)) };
     for (&column, role) in open.iter().zip(&roles) {
         let is_option = match role {
+            // Among candidates, `No` is a line of the ballot paper like any other.
+            OptionRole::Yes | OptionRole::No if answers.is_none() && !request.choices.is_question() => {
+                paper.line(&table.headers[column]).is_some()
+            }
             OptionRole::Yes | OptionRole::No => {
                 answers.is_some_and(|(yes, no)| column == yes || column == no)
-                    && (request.choices.is_question() || !request.choices.decides())
+                    && (request.choices.is_question()
+                        || !request.choices.decides()
+                        || paper.line(&table.headers[column]).is_some())
             }
             OptionRole::AgainstAll => !table.has(Role::Option) || table.has_numbers(column),
             _ => {

@@ -147,7 +147,9 @@ fn split_filter(reading: &ReadingFormat, tables: &[Table]) -> Option<Found> {
         let columns: Vec<(&Table, usize)> = tables.iter().filter_map(with_column).collect();
         let cells = || columns.iter().flat_map(|(table, column)| table.rows.columns[*column].values.iter());
         let mut right: Vec<RowFilter> = filters.iter().filter(|own| own.column == filter.column).cloned().collect();
-        right.iter_mut().for_each(|own| own.keep_whole(cells().map(String::as_str)));
+        for own in &mut right {
+            own.keep_whole(cells().map(String::as_str));
+        }
         let is_counted = |cell: &str| {
             columns.iter().any(|(table, column)| table.values(*column).iter().any(|value| value.text == cell))
         };

@@ -101,7 +101,7 @@ impl StoredTables {
         let repeated = format.annulment.iter().filter_map(|annulment| day(annulment.get_ref().repeat_date.as_ref()?));
         let Election { date, contests, .. } = &loaded.election;
         let context = rows::Context {
-            days: Some((*date, later.chain(repeated).max().unwrap_or(*date))).filter(|_| has_date),
+            days: has_date.then(|| (*date, later.chain(repeated).max().unwrap_or(*date))),
             is_one_day: contests.iter().all(|contest| !matches!(contest.kind, ContestKind::Custom(_))),
             ..rows::Context::default()
         };

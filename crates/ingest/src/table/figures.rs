@@ -43,6 +43,16 @@ pub(crate) fn stated_total(row: &TrimmedRow) -> Option<(Account, u64)> {
     }
 }
 
+/// Returns `true` if a column has the votes of an option, or figures under a header that nothing explains.
+fn may_hold_votes(table: &Table, column: usize) -> bool {
+    let is_unknown = || {
+        table.has_numbers(column)
+            && words::header_role(&table.headers[column]).is_none()
+            && !is_descriptive(table, column)
+    };
+    table.roles[column].map_or_else(is_unknown, |role| role == Role::Option)
+}
+
 /// Returns `true` if a column's header says that it only describes its row.
 pub(crate) fn is_descriptive(table: &Table, column: usize) -> bool {
     let header = &table.headers[column];
@@ -59,6 +69,8 @@ pub(crate) fn is_descriptive(table: &Table, column: usize) -> bool {
                         .all(|(one, next)| next.is_some() && one.and_then(|one| one.checked_add(1)) == next)
             }
             "" => true,
+            // The numbers of rows come before the votes. After them, `No` is an answer.
+            "no" if !header.contains('.') => !(0..column).any(|left| may_hold_votes(table, left)),
             _ => words::is(header, "row-number"),
         };
         // `pct` can also mean precinct.

@@ -51,7 +51,7 @@ impl EarlierState {
     /// Returns the text that `election.toml` had.
     pub(crate) fn toml(&self, folder: &InputPath) -> Result<String, Error> {
         let toml = find_file(&self.files, TOML).cloned().unwrap_or_else(|| folder.join(TOML));
-        Ok(toml.read_to_string().map_err(read_error(&toml))?)
+        toml.read_to_string().map_err(read_error(&toml))
     }
 
     pub(crate) fn count(&self, folder: &InputPath, options: &Options) -> Result<Loaded, Error> {

@@ -172,11 +172,11 @@ impl<'a> Breakdown<'a> {
         // The law publishes every station, but no part of one.
         let is_secret =
             loaded.secrecy.merging.get(index) != Some(&Merging::Off) || stations.iter().any(Station::is_divided);
-        let merges = by.is_some() && merges_small.unwrap_or(is_secret);
+        let hides_small = by.is_some() && merges_small.unwrap_or(is_secret);
         let mut shares = Vec::new();
-        let mut sums = groups::add_up(&stations, |share| shares.extend(merges.then_some(share)))?;
+        let mut sums = groups::add_up(&stations, |share| shares.extend(hides_small.then_some(share)))?;
         self.census.add(&sums);
-        if merges && sums.len() > 1 {
+        if hides_small && sums.len() > 1 {
             let merged = merged.get(&(&contest.id, &paper.id)).map_or_default(Vec::as_slice);
             let test = RevealTest::new(contest, &paper.id, loaded.secrecy.min_change_ballots, &loaded.secrecy);
             let (number, division) = (sums.len(), Division { stations: &stations, merged, shares: &shares });

@@ -61,7 +61,9 @@ pub(super) fn add_up<'a>(
             sums.push(GroupCount { name: name.to_owned(), count, weights: Weights::default() });
         }
         let sum = &mut sums[group];
-        weights.into_iter().for_each(|weights| sum.weights.add(weights));
+        if let Some(weights) = weights {
+            sum.weights.add(weights);
+        }
         sum.count.add(&count).map_err(|overflow| overflow.to_message())?;
         note(Share { station, group, count, weights });
         Ok::<_, Message>(())

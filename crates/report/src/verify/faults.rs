@@ -5,9 +5,10 @@
 //! It also fails if its inputs prove that the release misread them.
 
 use saylau_i18n::message::{Message, msg};
-use saylau_ingest::{Misreading, MisreadingKind};
+use saylau_ingest::{Misreading, MisreadingKind, mark_refusals};
 use saylau_record::difference::{Difference, json_difference};
 use saylau_record::record::{Edition, Record};
+use saylau_record::release::is_later;
 use saylau_tally::election::{Contest, ContestKind};
 use saylau_tally::law::{self, decide_election, standing_decisions};
 use saylau_tally::outcome::{Determination, Outcome};
@@ -20,6 +21,8 @@ use super::stored::translated_outcome;
 /// A fault of an earlier release.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fault {
+    /// "No" or "None of the above" was elected.
+    RefusalElected,
     /// Ballots whose first cell began like `sum` or `total` were dropped.
     BallotsTakenForTotals,
     /// With several votes each, a list's votes were divided by the number of ballots.
@@ -46,7 +49,8 @@ pub enum Fault {
 
 impl Fault {
     /// All faults, the more specific first.
-    pub const ALL: [Self; 11] = [
+    pub const ALL: [Self; 12] = [
+        Self::RefusalElected,
         Self::BallotsTakenForTotals,
         Self::ListShareOfBallots,
         Self::OneListQuota,
@@ -63,6 +67,7 @@ impl Fault {
     /// Returns the name of the fault in JSON and in the changelog.
     pub fn code(self) -> &'static str {
         match self {
+            Self::RefusalElected => "refusal-elected",
             Self::BallotsTakenForTotals => "ballots-taken-for-totals",
             Self::ListShareOfBallots => "list-share-of-ballots",
             Self::OneListQuota => "one-list-quota",
@@ -80,6 +85,7 @@ impl Fault {
     /// Returns what the release did wrong.
     pub fn description(self) -> Message {
         match self {
+            Self::RefusalElected => msg!("fault-refusal-elected"),
             Self::BallotsTakenForTotals => msg!("fault-ballots-taken-for-totals"),
             Self::ListShareOfBallots => msg!("fault-list-share-of-ballots"),
             Self::OneListQuota => msg!("fault-one-list-quota"),
@@ -98,6 +104,7 @@ impl Fault {
     fn explains(self, record: &Record, contest: &Contest, (stored, right): (&Determination, &Determination)) -> bool {
         let has_step = |determination: &Determination, key| determination.steps.iter().any(|step| step.key == key);
         match self {
+            Self::RefusalElected => !right.refusals().is_empty(),
             // Only the inputs show these.
             Self::BallotsTakenForTotals
             | Self::AnswersAddedUp
@@ -134,7 +141,9 @@ pub struct WrongResult {
 /// Applies today's law to the sums of a record from an earlier release, and returns the first outcome that differs. An
 /// open question is no outcome.
 pub(super) fn in_outcomes(record: &Record) -> Option<(WrongResult, Difference)> {
-    record.edition.law()?.release()?;
+    if record.edition.law()?.release().is_none() && !may_elect_refusal(record) {
+        return None;
+    }
     let right = by_todays_law(record)?;
     let mut contests = record.election.contests.iter().zip(&record.results).enumerate();
     let (fault, difference) = contests.find_map(|(index, (contest, stored))| {
@@ -153,6 +162,15 @@ pub(super) fn in_outcomes(record: &Record) -> Option<(WrongResult, Difference)> 
         })
     })?;
     Some((WrongResult { fault, outcome: translated_outcome(&right) }, difference))
+}
+
+/// Returns `true` if the release of `record` took an option such as "No" for a candidate.
+fn may_elect_refusal(record: &Record) -> bool {
+    is_later("saylau 0.9.0", &record.program) && {
+        let mut election = record.election.clone();
+        mark_refusals(&mut election);
+        election != record.election
+    }
 }
 
 /// Compares the sums of a record from an earlier release with those that today's count of its inputs gives.
@@ -179,6 +197,7 @@ pub(super) fn in_reading(misreading: &Misreading) -> (WrongResult, Difference) {
 fn by_todays_law(record: &Record) -> Option<Record> {
     let edition = record.edition_today()?;
     let mut right = Record { edition: Edition::of(edition).ok()?, ..record.clone() };
+    mark_refusals(&mut right.election);
     loop {
         right.decisions = standing_decisions(&right.election, &right.sums, &record.decisions, edition);
         match decide_election(&right.election, &right.sums, &right.decisions, edition) {

@@ -345,6 +345,16 @@ fn senator_sentence(
     Some(tr!(words, "headline-senator", option = names.options(elected), region = titles::constituency(region, words)))
 }
 
+/// Returns the key of the sentence that names a single winner.
+fn winner_key(contest: &Contest, determination: &Determination) -> &'static str {
+    match (contest.kind == ContestKind::President, wording::is_won_by_lot(determination)) {
+        (true, false) => key!("headline-president"),
+        (true, true) => key!("headline-president-by-lot"),
+        (false, false) => key!("headline-elected"),
+        (false, true) => key!("headline-elected-by-lot"),
+    }
+}
+
 /// Builds the headline for an election with a single ballot paper.
 fn single_ballot_headline(
     record: &Record,
@@ -428,15 +438,9 @@ fn single_ballot_headline(
             }
         }
         Outcome::Elected { elected } => {
-            let key = match (contest.kind == ContestKind::President, wording::is_won_by_lot(determination)) {
-                (true, false) => key!("headline-president"),
-                (true, true) => key!("headline-president-by-lot"),
-                (false, false) => key!("headline-elected"),
-                (false, true) => key!("headline-elected-by-lot"),
-            };
             let first = match elected.as_slice() {
                 [winner] if !names.are_answers() && determination.refusals().is_empty() => {
-                    words.say_text(key, "option", &names.option(winner))
+                    words.say_text(winner_key(contest, determination), "option", &names.option(winner))
                 }
                 _ => outcome_text(),
             };

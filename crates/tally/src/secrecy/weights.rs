@@ -218,7 +218,9 @@ mod tests {
 
     fn weights(each: &[u64]) -> Weights {
         let mut weights = Weights::default();
-        each.iter().for_each(|weight| weights.push(*weight));
+        for weight in each {
+            weights.push(*weight);
+        }
         weights
     }
 

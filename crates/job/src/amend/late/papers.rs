@@ -246,8 +246,11 @@ impl Editor<'_> {
         known: &Constituency,
     ) -> Result<(), ImportError> {
         let stations = counted_stations(&addition.loaded, incoming);
-        for (index, option) in
-            paper.options.iter().enumerate().filter(|(_, own)| matches!(own.role, Role::Yes | Role::No))
+        for (index, option) in paper
+            .options
+            .iter()
+            .enumerate()
+            .filter(|(_, own)| matches!(own.role, Role::Yes | Role::No | Role::AgainstAll))
         {
             let Some(other) = known.options.iter().find(|other| other.role == option.role) else { continue };
             let (written, answer) = (option_name(option), option_name(other));
