@@ -50,6 +50,7 @@ const EXAMPLES: &[&[u8]] = examples! {
     "rounds/input.csv" "row-length/input.csv" "row-status/input.csv" "several-votes/input.csv"
     "station-is-total/input.csv" "total-differs/input.csv" "unreadable/input.csv" "voters-differ/input.csv"
     "votes-each/input.csv" "annulment/input.csv" "small-station/night.csv" "rule/input.csv"
+    "names-joined/input.csv" "weights-reveal/flats.csv"
 };
 
 /// The number of sets of options.

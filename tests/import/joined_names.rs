@@ -53,16 +53,26 @@ fn names_with_a_comma_stay_whole() {
 fn split_names_keep_weights_filters_and_last_answers() {
     let table = "voter,weight,group,choice\na@x.example,5,in,\"Dan, Fay\"\nb@x.example,3,in,\"Dan, Fay\"\n\
                  c@x.example,9,out,\"Dan, Fay\"\na@x.example,5,in,\"Dan, Eve\"\n";
-    let (election, options) = (Election::new(&BOARD, table), ["--only=group=in", "--keep=last"]);
+    let (election, options) =
+        (Election::new(&BOARD, table), ["--only=group=in", "--keep=last", "--confirm=weights-reveal"]);
     election.assert_asks(&options, "[names-joined]");
-    assert_eq!(election.certify(&[options, SEVERAL].concat()).votes, "Dan 8, Eve 5, Fay 3");
+    assert_eq!(election.certify(&[&options[..], &SEVERAL].concat()).votes, "Dan 8, Eve 5, Fay 3");
 }
 
 #[test]
 fn late_file_is_split_like_the_first() {
     let first = "station,choice\n1,\"Dan, Eve\"\n1,\"Dan, Eve\"\n1,\"Dan, Fay\"\n";
     let election = Election::with_files(&[("a.csv", first), ("b.csv", "station,choice\n2,\"Dan, Gus\"\n")]);
-    election.expect_exit(0, &["a.csv", &BOARD.join(" "), &SEVERAL.join(" ")], &[]);
-    election.assert_prints("tally o-election b.csv --format csv", "Gus");
-    assert!(!election.run("tally o-election b.csv --format csv").stdout.contains("Dan, Gus"));
+    election.expect_exit(0, &["a.csv --no-merge-small", &BOARD.join(" "), &SEVERAL.join(" ")], &[]);
+    let counted = election.assert_prints("tally o-election b.csv --no-merge-small --format csv", ",2,Gus,1");
+    assert!(!counted.contains("Dan, Gus"), "{counted}");
+}
+
+#[test]
+fn each_question_is_asked_about_in_its_own_column() {
+    let row = |second: u8, pair: &str| format!("2024-06-09 09:00:0{second},\"{pair}\",\"{pair}\"\n");
+    let table = ["Timestamp,Board,Audit\n".to_owned(), row(1, "Dan, Eve"), row(2, "Dan, Fay"), row(3, "Dan, Eve")];
+    let election = Election::new(&BOARD, &table.concat());
+    election.assert_asks(&["--confirm=several-names=Board", "--seats=Audit=2"], "several-names=Audit");
+    election.assert_asks(&["--confirm=names-joined=Board"], "several-names=Audit");
 }

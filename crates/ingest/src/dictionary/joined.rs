@@ -42,6 +42,7 @@ impl Joined<'_> {
 
 /// Returns the one of the distinct `cells` that most likely holds several names. The `known` names are one name each.
 pub(crate) fn find<'c>(cells: &[&'c str], known: &[&str]) -> Option<Joined<'c>> {
+    let known = &known.iter().copied().collect();
     // Of equal candidates, the last one is taken.
     let found = SEPARATORS.into_iter().rev().filter_map(|separator| find_with(separator, cells, known));
     let by_spaces = || find_with(SPACE, cells, known).filter(|joined| joined.evidence >= Evidence::MovingPart);
@@ -55,8 +56,8 @@ fn parts<'c>(cell: &'c str, separator: &str) -> Vec<&'c str> {
     if parts.iter().all(is_closed) { parts } else { vec![cell] }
 }
 
-fn find_with<'c>(separator: &'static str, cells: &[&'c str], known: &[&str]) -> Option<Joined<'c>> {
-    let open = cells.iter().filter(|cell| cell.contains(separator) && !known.contains(cell));
+fn find_with<'c>(separator: &'static str, cells: &[&'c str], known: &BTreeSet<&str>) -> Option<Joined<'c>> {
+    let open = cells.iter().filter(|cell| cell.contains(separator) && !known.contains(**cell));
     let lists: Vec<(&str, Vec<&str>)> =
         open.map(|cell| (*cell, parts(cell, separator))).filter(|(_, parts)| parts.len() > 1).collect();
     if lists.is_empty() {
@@ -87,7 +88,9 @@ fn find_with<'c>(separator: &'static str, cells: &[&'c str], known: &[&str]) -> 
         }
     };
     let mut best: Option<Joined> = None;
-    for (cell, parts) in &lists {
+    // `Anna Maria Hill` is one person, whoever else is called `Maria`.
+    let recurs = |part: &&str| alone.contains(part) || uses[part].len() > 1;
+    for (cell, parts) in lists.iter().filter(|(_, parts)| separator != SPACE || parts.iter().all(recurs)) {
         let evidence = evidence(parts);
         if best.as_ref().is_none_or(|best| evidence > best.evidence) {
             best = Some(Joined { cell, separator, evidence });
@@ -110,6 +113,7 @@ mod tests {
     #[test]
     fn evidence_grows_with_the_ways_in_which_parts_recur() {
         assert_eq!(evidence(&["Dan Hill", "Dan Elm", "Oak, Cy", "Ann (Law, year 2)", "Bo (Art, year 2)"]), None);
+        assert_eq!(evidence(&["Anna Maria Hill", "Maria Oak"]), None);
         assert_eq!(evidence(&["Dan, Eve", "Ann, Bo"]), Some(Evidence::SignOnly));
         assert_eq!(evidence(&["Dan, Eve", "Dan, Fay"]), Some(Evidence::SharedPart));
         assert_eq!(evidence(&["Dan, Eve", "Eve, Fay"]), Some(Evidence::MovingPart));

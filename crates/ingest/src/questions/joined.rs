@@ -11,9 +11,10 @@ use super::asker::{Confirm, with_option};
 use super::question::Answer;
 use super::{Asker, Check, listed};
 use crate::dictionary::joined::{self, Evidence, Joined, SEPARATORS, SPACE};
+use crate::dictionary::names::key;
 use crate::dictionary::role::Role;
 use crate::dictionary::words;
-use crate::table::Table;
+use crate::table::{Shape, Table};
 
 /// The kind of `--confirm` that says that the cells of a column hold several names.
 pub(crate) const SEVERAL_NAMES: &str = "several-names";
@@ -39,12 +40,13 @@ pub(super) fn find<'p>(paper: &'p Constituency, asker: &Asker) -> Option<Joined<
     joined::find(&names, &known)
 }
 
-/// Returns the first table and column of choices that have `name` in a cell, whole or between other names.
-fn find_column<'t>(name: &str, tables: &'t [Table]) -> Option<(&'t Table, usize)> {
+/// Returns the columns whose cells name candidates, first those that have the title of `contest` as their header.
+fn columns_of_names<'t>(contest: &Contest, tables: &'t [Table]) -> Vec<(&'t Table, usize)> {
     let holds_names = |role| matches!(role, Role::Choice | Role::Party | Role::Preference);
-    let mut columns =
-        tables.iter().flat_map(|table| table.columns_where(holds_names).into_iter().map(move |column| (table, column)));
-    columns.find(|(table, column)| table.values(*column).iter().any(|value| value.text.contains(name)))
+    let with_table = |table: &'t Table| table.columns_where(holds_names).into_iter().map(move |column| (table, column));
+    let (mut columns, title): (Vec<_>, _) = (tables.iter().flat_map(with_table).collect(), key(contest.id.as_str()));
+    columns.sort_by_cached_key(|(table, column)| key(&table.headers[*column]) != title);
+    columns
 }
 
 /// Returns `true` if the count splits the cells of a column: one has a name and a separator, and is no name itself.
@@ -57,46 +59,78 @@ fn is_split(table: &Table, column: usize, paper: &Constituency) -> bool {
     cells.any(|value| SEPARATORS.iter().any(|separator| splits(&value.text, separator)))
 }
 
+/// How the voters of a contest fill in a column.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Cells {
+    /// Each has whatever one voter ticked.
+    Ticked,
+    /// Each has the ticked names with a separator that is known.
+    Split,
+    /// Each is meant to have one name, because the law or a list vote allows no more.
+    SingleChoice,
+    /// Each has a line of a table of totals, or one rank.
+    Labels,
+}
+
+/// Returns the evidence from which a name is asked about, or `None` if it never is.
+fn needed_evidence(cells: Cells, separator: &str, may_mark_several: bool) -> Option<Evidence> {
+    Some(match cells {
+        // Nearly every name has a space.
+        Cells::Ticked | Cells::Split if separator == SPACE && may_mark_several => Evidence::MovingPart,
+        Cells::Ticked | Cells::Split if separator == SPACE => Evidence::AllPairs,
+        _ if separator == SPACE => return None,
+        Cells::Ticked if may_mark_several || separator == ";" => Evidence::SignOnly,
+        Cells::Ticked => Evidence::SharedPart,
+        // In `Ash, Rowan; Beech, Lily`, the semicolon shows what the commas are. Parties share words, as
+        // `Law and Justice` and `Peace and Justice` do.
+        Cells::Split | Cells::SingleChoice => Evidence::MovingPart,
+        Cells::Labels if may_mark_several => Evidence::SharedPart,
+        Cells::Labels => Evidence::AllPairs,
+    })
+}
+
 /// Asks if the names that were taken from the files for one ballot paper may be combinations of names.
 pub(super) fn check(contest: &Contest, paper: &Constituency, tables: &[Table], asker: &mut Asker) {
-    let Some(joined) = find(paper, asker) else { return };
     // A header names one candidate.
-    let Some((table, column)) = find_column(joined.cell, tables) else { return };
-    let is_choice = table.contains_ballots() && table.roles[column] == Some(Role::Choice);
+    if tables.iter().all(|table| table.shape == Some(Shape::Wide)) {
+        return;
+    }
+    let Some(joined) = find(paper, asker) else { return };
+    let is_free = matches!(contest.kind, ContestKind::Custom(_)) && !contest.is_of_lists();
+    // This spares a search of the cells for each constituency of `Hill, Ann` and `Oak, Bo`.
+    if joined.evidence == Evidence::SignOnly && !(is_free && tables.iter().any(Table::contains_ballots)) {
+        return;
+    }
+    let has_it =
+        |(table, column): &(&Table, usize)| table.values(*column).iter().any(|own| own.text.contains(joined.cell));
+    let Some((table, column)) = columns_of_names(contest, tables).into_iter().find(has_it) else { return };
+    let cells = if !table.contains_ballots() || table.roles[column] != Some(Role::Choice) {
+        Cells::Labels
+    } else if is_split(table, column, paper) {
+        Cells::Split
+    } else if is_free {
+        Cells::Ticked
+    } else {
+        Cells::SingleChoice
+    };
     let may_mark_several = contest.votes_each > 1
         || plurality_seats(contest, paper).is_some_and(|seats| seats > 1)
         || seats_in(&table.headers[column]).is_some_and(|seats| seats > 1);
-    // Parties share words, as `Law and Justice` and `Peace and Justice` do. Under the law, a voter marks one name.
-    let is_free_choice = is_choice && !contest.is_of_lists() && matches!(contest.kind, ContestKind::Custom(_));
-    let is_split = is_choice && is_split(table, column, paper);
-    let needed = match is_free_choice {
-        false if joined.separator == SPACE => return,
-        // In `Ash, Rowan; Beech, Lily`, the semicolon shows what the commas are.
-        true if is_split && joined.separator != SPACE => Evidence::MovingPart,
-        true if joined.separator == SPACE && may_mark_several => Evidence::MovingPart,
-        true if joined.separator == SPACE => Evidence::AllPairs,
-        true if may_mark_several || joined.separator == ";" => Evidence::SignOnly,
-        true => Evidence::SharedPart,
-        false if is_choice => Evidence::MovingPart,
-        false if may_mark_several => Evidence::SharedPart,
-        false => Evidence::AllPairs,
-    };
-    if joined.evidence < needed {
+    if needed_evidence(cells, joined.separator, may_mark_several).is_none_or(|needed| joined.evidence < needed) {
         return;
     }
 
-    let (subject, entry) = (table.reference(column), several_names(table, column));
-    let can_split = is_choice && !is_split && !asker.is_confirmed(&entry);
-    let several = if can_split {
-        with_option("confirm", entry, msg!("choice-several-names"))
+    let split = several_names(table, column);
+    let several = if matches!(cells, Cells::Ticked | Cells::SingleChoice) && !asker.is_confirmed(&split) {
+        with_option("confirm", split, msg!("choice-several-names"))
     } else {
         Answer::advice(msg!("hint-separate-names"))
     };
-    let place = table.place_of(column, |cell| cell.contains(joined.cell));
-    let text = msg!("ask-names-joined", name = joined.cell, names = listed(joined.names()));
-    let confirm = Confirm { subject: &subject, meaning: msg!("choice-one-name") };
+    let confirm = Confirm { subject: &table.reference(column), meaning: msg!("choice-one-name") };
     let (entry, one) = confirm.entry_and_answer(Check::NamesJoined);
     let answers = if is_likely_several(&joined, may_mark_several) { [several, one] } else { [one, several] };
+    let place = table.place_of(column, |cell| cell.contains(joined.cell));
+    let text = msg!("ask-names-joined", name = joined.cell, names = listed(joined.names()));
     asker.ask_unless(entry, Check::NamesJoined, place, text, answers);
 }
 

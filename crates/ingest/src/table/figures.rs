@@ -43,14 +43,15 @@ pub(crate) fn stated_total(row: &TrimmedRow) -> Option<(Account, u64)> {
     }
 }
 
-/// Returns `true` if a column has the votes of an option, or figures under a header that nothing explains.
-fn may_hold_votes(table: &Table, column: usize) -> bool {
+/// Returns `true` if a column has the votes of a candidate, or figures under a header that nothing explains.
+fn may_be_candidate(table: &Table, column: usize) -> bool {
     let is_unknown = || {
         table.has_numbers(column)
             && words::header_role(&table.headers[column]).is_none()
             && !is_descriptive(table, column)
     };
-    table.roles[column].map_or_else(is_unknown, |role| role == Role::Option)
+    !words::is_answer(&table.headers[column])
+        && table.roles[column].map_or_else(is_unknown, |role| role == Role::Option)
 }
 
 /// Returns `true` if a column's header says that it only describes its row.
@@ -69,8 +70,8 @@ pub(crate) fn is_descriptive(table: &Table, column: usize) -> bool {
                         .all(|(one, next)| next.is_some() && one.and_then(|one| one.checked_add(1)) == next)
             }
             "" => true,
-            // The numbers of rows come before the votes. After them, `No` is an answer.
-            "no" if !header.contains('.') => !(0..column).any(|left| may_hold_votes(table, left)),
+            // The numbers of rows come before the votes. After those of candidates, `No` has votes too.
+            "no" if !header.contains('.') => !(0..column).any(|left| may_be_candidate(table, left)),
             _ => words::is(header, "row-number"),
         };
         // `pct` can also mean precinct.
