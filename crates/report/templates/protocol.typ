@@ -4,7 +4,7 @@
 #let rule = 0.4pt + luma(150)
 #let faint = luma(90)
 
-#set document(title: t.document_title, author: if t.commission == none { () } else { t.commission })
+#set document(title: t.title_of_file, author: if t.commission == none { () } else { t.commission })
 #set text(font: "Inter", size: 9.5pt, lang: t.language, fallback: false, hyphenate: false)
 #set par(leading: 0.6em, spacing: 0.8em)
 

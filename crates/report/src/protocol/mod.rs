@@ -38,10 +38,10 @@ pub(crate) struct Protocol {
     language: &'static str,
     /// The commission, if the record names one.
     commission: Option<String>,
-    /// The title in the properties of the file.
-    document_title: String,
     heading: String,
     title: String,
+    /// The heading and the title, after the state if it is not final.
+    title_of_file: String,
     /// The day of voting, and the status if only signatures are missing.
     day: String,
     /// The status printed on every sheet if the result is not final.
@@ -80,7 +80,7 @@ impl Protocol {
         Self {
             language: language.code(),
             commission: commission.filter(|name| *name != title),
-            document_title: status::titled(record, format!("{heading}. {title}"), words),
+            title_of_file: status::titled(record, format!("{heading}. {title}"), words),
             heading,
             title,
             day,
